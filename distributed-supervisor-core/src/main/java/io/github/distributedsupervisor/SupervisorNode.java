@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param draining whether it is leaving or was drained; it accepts no children
  * @param version the version of its application, from the {@linkplain #VERSION attribute} of its Hazelcast member; null
  *     when it has none
+ * @param build identifies the code of its application. Children run on the build whose callers ask for them; null when
+ *     the node has none
  */
 public record SupervisorNode(
         String id,
@@ -19,7 +21,23 @@ public record SupervisorNode(
         String address,
         boolean local,
         boolean draining,
-        @Nullable String version) {
+        @Nullable String version,
+        @Nullable String build) {
+
+    /**
+     * Describes a node without a build.
+     *
+     * @param id its id
+     * @param name its name
+     * @param address host and port
+     * @param local whether it is this node
+     * @param draining whether it is leaving or was drained
+     * @param version the version of its application, or null
+     */
+    public SupervisorNode(
+            String id, String name, String address, boolean local, boolean draining, @Nullable String version) {
+        this(id, name, address, local, draining, version, null);
+    }
 
     /** The attribute of a Hazelcast member that contains the version of its application. */
     public static final String VERSION = "distributed-supervisor.application-version";

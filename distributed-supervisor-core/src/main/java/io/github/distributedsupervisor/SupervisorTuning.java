@@ -308,6 +308,18 @@ abstract class SupervisorTuning<B extends SupervisorTuning<B>> {
     }
 
     /**
+     * Names the build of the application. A node gets a child only when a caller of its build asks for it, when the
+     * former host leaves, or when no other build can run it. The starter derives a name from the class path. Without the
+     * starter, the default is no name, so that all nodes count as one build.
+     *
+     * @param build at most 200 printable characters, the same on all replicas of this build; empty for no name
+     * @return this
+     */
+    public B buildName(String build) {
+        return set(draft -> draft.build = build);
+    }
+
+    /**
      * Sets the strategy that chooses the node for each child. Use the same strategy on all nodes.
      *
      * @param strategy by default {@link PlacementStrategy#partitionOwner()}

@@ -51,6 +51,8 @@ public record PlacementExplanation(
          * those that can.
          */
         TYPE_ELSEWHERE,
+        /** The owner of the partition has another build of the application than the child's host or the traffic. */
+        BUILD_ELSEWHERE,
         /** No node that accepts children can run the type of the child. */
         TYPE_NOWHERE,
         /** No node can run the child now: none accepts children, or its required node is not available. */

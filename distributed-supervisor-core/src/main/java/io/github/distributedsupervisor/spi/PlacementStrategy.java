@@ -54,7 +54,7 @@ public interface PlacementStrategy {
      * @param type its type
      * @param owner the candidate that owns the partition of the name; null when the owner is not a candidate
      * @param current the candidate that the child runs on; null when it runs on none of them
-     * @param candidates the nodes that accept children of this type, ordered by id, at least one
+     * @param candidates the nodes of one build that accept children of this type, ordered by id, at least one
      */
     record Request(
             String name,

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.ApplicationThread;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
@@ -369,6 +370,9 @@ public final class Messenger {
             CurrentChild.requireNoTransaction(name, !pending.callers.isEmpty());
             transactions.check(name, pending.kind, api, pending.payload::signature);
             channels.whereabouts.requireAccess();
+            if (ApplicationThread.isCurrent()) {
+                channels.whereabouts.countTraffic();
+            }
             pending.creates = creates;
             pending.owner = address.owner();
             channels.send(name, pending);

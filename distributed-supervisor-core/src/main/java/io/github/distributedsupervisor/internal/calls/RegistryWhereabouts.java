@@ -84,6 +84,11 @@ public final class RegistryWhereabouts implements Whereabouts {
     }
 
     @Override
+    public void countTraffic() {
+        directory.countTraffic();
+    }
+
+    @Override
     public boolean isSilent(String node) {
         return directory.isSilent(node);
     }

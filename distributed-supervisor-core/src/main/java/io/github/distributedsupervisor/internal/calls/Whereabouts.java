@@ -15,6 +15,9 @@ interface Whereabouts {
     /** Throws an exception when this node cannot know where children are. */
     default void requireAccess() {}
 
+    /** Counts a message that the application itself sends. */
+    default void countTraffic() {}
+
     /** Whether a node has stopped answering, although it is still a member. */
     default boolean isSilent(String node) {
         return false;

@@ -4,8 +4,10 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.placement.decisions.Builds;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeFacts;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.placement.decisions.Traffic;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.Electorate;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +33,9 @@ final class KnownNodes {
     /** The member keeps the last version, so that a supervisor that is built again announces greater ones. */
     private static final String LAST_VERSION = KnownNodes.class.getName() + ".version";
 
+    /** The builds of so many nodes are kept, also after they have left, because their children go to the same build. */
+    private static final int MOST_BUILDS = 256;
+
     private final HazelcastInstance hazelcast;
     private final ConcurrentMap<String, Object> userContext;
     private final PartitionTable partitions;
@@ -42,6 +48,11 @@ final class KnownNodes {
     private final ConcurrentMap<String, Announcement> others = new ConcurrentHashMap<>();
     private final Set<String> withoutSupervisor = ConcurrentHashMap.newKeySet();
     private final ConcurrentMap<String, Integer> placed = new ConcurrentHashMap<>();
+    private final TrafficMeter traffic;
+    private final Object buildsLock = new Object();
+    /** By node, in the order in which they were first heard of. Replaced at each change. */
+    private volatile Map<String, String> builds = Map.of();
+
     private volatile NodeState state = NodeState.ABSENT;
     private volatile long version;
     private volatile String bottleneck = "";
@@ -59,6 +70,7 @@ final class KnownNodes {
         this.registeredTypes = Set.copyOf(parts.types());
         this.types = registeredTypes;
         this.time = time;
+        this.traffic = new TrafficMeter(time);
     }
 
     // ---- this node
@@ -80,6 +92,12 @@ final class KnownNodes {
 
     void setWarmsUp(boolean now) {
         this.warmsUp = now;
+    }
+
+    void countTraffic() {
+        if (!warmsUp && state != NodeState.ABSENT) {
+            traffic.count();
+        }
     }
 
     synchronized void withhold(Set<String> withheld) {
@@ -129,7 +147,9 @@ final class KnownNodes {
                 Announcement.FORMAT,
                 guard.standing(),
                 bottleneck,
-                warmsUp);
+                warmsUp,
+                identity.build(),
+                traffic.read());
     }
 
     SupervisorNode describeSelf() {
@@ -154,6 +174,7 @@ final class KnownNodes {
      */
     @Nullable
     Announcement learn(Announcement announcement) {
+        noteBuild(announcement.node(), announcement.build());
         AtomicReference<@Nullable Announcement> known = new AtomicReference<>();
         others.merge(announcement.node(), announcement, (old, fresh) -> {
             known.set(old);
@@ -163,6 +184,44 @@ final class KnownNodes {
         placed.remove(announcement.node());
         withoutSupervisor.remove(announcement.node());
         return known.get();
+    }
+
+    private void noteBuild(String node, String build) {
+        if (!build.equals(builds.get(node))) {
+            synchronized (buildsLock) {
+                Map<String, String> more = new LinkedHashMap<>(builds);
+                more.put(node, build);
+                if (more.size() > MOST_BUILDS) {
+                    Set<String> members = partitions.members();
+                    more.keySet().stream()
+                            .filter(id -> !members.contains(id))
+                            .findFirst()
+                            .ifPresent(more::remove);
+                }
+                builds = more;
+            }
+        }
+    }
+
+    /** Null for a client, and for a member that has not announced itself. */
+    @Nullable
+    String buildOf(String node) {
+        return node.equals(self()) ? identity.build() : builds.get(node);
+    }
+
+    Builds builds() {
+        noteBuild(self(), identity.build()); // a merge changes the id
+        Map<String, Traffic> sent = new HashMap<>();
+        List<String> oldestFirst = new ArrayList<>();
+        for (Member member : hazelcast.getCluster().getMembers()) {
+            String id = idOf(member);
+            Announcement other = others.get(id);
+            if (member.localMember() || other != null) {
+                sent.put(id, other == null ? traffic.read() : other.traffic());
+                oldestFirst.add(id);
+            }
+        }
+        return new Builds(builds, sent, oldestFirst);
     }
 
     /**

@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.placement.decisions.PartitionOwnerPlacement;
@@ -427,7 +428,24 @@ public class NodeDirectory {
                 partitions::ownerOf,
                 partitions.stableMillis(),
                 known.facts(),
-                strategy);
+                strategy,
+                known.builds());
+    }
+
+    /** This node as the one that asks for a child. */
+    public Asker asker() {
+        return new Asker(self(), identity.build());
+    }
+
+    /** Whether a node has announced another build than this one. False for a client. */
+    public boolean isOfOtherBuild(String node) {
+        String build = known.buildOf(node);
+        return build != null && !build.equals(identity.build());
+    }
+
+    /** Counts a call, a message or an event that the application itself sends. */
+    public void countTraffic() {
+        known.countTraffic();
     }
 
     /** The coordinator of a name; null when no node takes part. */

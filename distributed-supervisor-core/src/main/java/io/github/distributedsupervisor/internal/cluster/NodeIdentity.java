@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.DifferentSettingsException.Difference;
+import io.github.distributedsupervisor.internal.placement.decisions.Builds;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.transport.Announcement;
@@ -19,12 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The name of a node, and the settings that must be the same on all nodes.
+ * The name and the build of a node, and the settings that must be the same on all nodes.
  *
  * @param name the readable name; null when the address is used instead
+ * @param build the build of its application
  * @param settings the values of the settings by name, in a fixed order
  */
-public record NodeIdentity(@Nullable String name, Map<String, String> settings) {
+public record NodeIdentity(@Nullable String name, String build, Map<String, String> settings) {
 
     private static final Set<NodeState> DRAINING =
             EnumSet.of(NodeState.DRAINING, NodeState.EVICTING, NodeState.RESTING);
@@ -121,6 +123,7 @@ public record NodeIdentity(@Nullable String name, Map<String, String> settings) 
                 addressOf(member),
                 member.localMember(),
                 draining,
-                member.getAttribute(SupervisorNode.VERSION));
+                member.getAttribute(SupervisorNode.VERSION),
+                announcement.build().equals(Builds.UNNAMED) ? null : announcement.build());
     }
 }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
+import io.github.distributedsupervisor.internal.bridge.ApplicationThread;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
@@ -107,6 +108,9 @@ public record MessageSender(
         @Override
         public Runnable sending(MessageTable.NewMessage message, boolean creates) {
             office.sweep.sent();
+            if (ApplicationThread.isCurrent()) {
+                context.directory().countTraffic();
+            }
             String receiver = message.receiver(); // the hint must not keep the content in memory
             return message.delayed() ? () -> {} : () -> office.committed(receiver, creates);
         }

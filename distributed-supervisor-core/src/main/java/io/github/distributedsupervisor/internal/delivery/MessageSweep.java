@@ -168,14 +168,23 @@ public final class MessageSweep {
         return !heads.isEmpty();
     }
 
-    /** All nodes see the same page. Each takes the names that it coordinates, and helps the others when it has none. */
+    /**
+     * Nobody asks for what a sweep finds, so only the build with the traffic looks after it. All its nodes see the same
+     * page. Each takes the names that it coordinates, and helps the others when it has none.
+     */
     private List<String> shareOf(String type, List<String> due) {
+        if (due.isEmpty()) {
+            return due;
+        }
+        NodeDirectory directory = context.directory();
+        Set<String> others = new HashSet<>(directory.view().nodesFor(type, null));
+        if (others.stream().anyMatch(directory::isOfOtherBuild)) {
+            return List.of();
+        }
         int places = table.policies().of(type).concurrency();
         if (due.size() <= places) {
             return due;
         }
-        NodeDirectory directory = context.directory();
-        Set<String> others = new HashSet<>(directory.view().nodesFor(type));
         others.remove(directory.self());
         List<String> own = due.stream()
                 .filter(name -> !others.contains(directory.coordinatorOf(name)))

@@ -31,7 +31,7 @@ record RemoteNodes(NodeContext context, Borrower own) implements RemoteDispatche
         Set<String> witnesses = new HashSet<>(context.takeovers().witnesses(view));
         witnesses.add(view.self()); // it may have borrowed from the last instance
         Set<String> takers = view.nodesFor(type);
-        takers.removeIf(node -> node.equals(view.self()) || directory.isSilent(node));
+        takers.removeIf(node -> node.equals(view.self()) || directory.isOfOtherBuild(node) || directory.isSilent(node));
         return new RemoteDispatcher.View(witnesses, takers, context.takeovers().isClear(view.members()));
     }
 

@@ -53,6 +53,7 @@ public class ChildHost {
     private final ChildWriter.Services writing;
     private final ChildLife life;
     private final ChildStops stops;
+    private final CallerMoves callerMoves;
     private final StuckChildren stuck = new StuckChildren();
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
     private boolean refusesNew;
@@ -87,6 +88,7 @@ public class ChildHost {
                 failedMessages,
                 created -> newOwner(new ProcessEvents.Parts(parts, children, created, stuck, receivers, LOG)));
         this.stops = new ChildStops(parts, children, life, dueRuns);
+        this.callerMoves = new CallerMoves(parts, stops);
     }
 
     /** Called by the constructor. The test kit overrides it, to hear how its child ends. */
@@ -112,6 +114,9 @@ public class ChildHost {
         } else {
             long now = time.nanos();
             child.touchedMillis = TimeUnit.NANOSECONDS.toMillis(now);
+            if (callerMoves.movesFor(child, envelope.sender(), TimeUnit.NANOSECONDS.toMillis(now), replyTo)) {
+                return;
+            }
             long expiresAt = now + TimeUnit.MILLISECONDS.toNanos(envelope.remainingMillis());
             child.mailbox.offer(new Delivery(envelope, expiresAt, replyTo));
         }
@@ -195,6 +200,7 @@ public class ChildHost {
             return false;
         }
         child.touchedMillis = TimeUnit.NANOSECONDS.toMillis(time.nanos());
+        child.ownBuildMillis = child.touchedMillis;
         return true;
     }
 
@@ -360,6 +366,7 @@ public class ChildHost {
                 reason,
                 mailbox,
                 parts.processes().apply(record, mailbox));
+        child.ownBuildMillis = time.millis();
         if (!children.add(child, this::hasLeft)) {
             replyTo.accept(NodeReply.RETRY); // this record is old, and the child may run on another node
             return;

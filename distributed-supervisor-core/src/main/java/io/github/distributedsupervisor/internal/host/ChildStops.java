@@ -198,7 +198,7 @@ public final class ChildStops {
         for (HostedChild child : children.all()) {
             boolean needsDatabase = child.followsRow()
                     || (child.is(Stage.RUNNING) && (child.process().isListener() || isIdleJob(child)));
-            String target = needsDatabase ? view.placementOf(child.record().spec()) : null;
+            String target = needsDatabase ? view.placementOf(child.record().spec(), view.asker()) : null;
             if (target == null || target.equals(view.self())) {
                 continue;
             }

@@ -55,6 +55,20 @@ public record HostParts(
             return OtherHost.NONE;
         }
 
+        /** Whether the sender of a message is a node of another build. Any thread. */
+        default boolean isOfOtherBuild(String sender) {
+            return false;
+        }
+
+        /**
+         * The node to which a child moves now for such a sender; null when it stays. Any thread.
+         *
+         * @param quietMillis for how long the build of this node has not called it
+         */
+        default @Nullable String nodeOfCaller(ChildRecord record, String sender, long quietMillis) {
+            return null;
+        }
+
         /** An instance that was replaced has left. Its record may still name this node. */
         void replacedHasLeft(String name);
 

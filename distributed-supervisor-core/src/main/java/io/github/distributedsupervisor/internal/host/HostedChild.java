@@ -58,6 +58,13 @@ public final class HostedChild {
     private volatile Stage stage = Stage.STARTING;
     private volatile RunningChild process;
     volatile long touchedMillis;
+
+    /** When it came here, or last got a message from the build of this node. */
+    volatile long ownBuildMillis;
+
+    /** Until then, no caller of another build makes it move. */
+    volatile long staysUntilMillis = Long.MIN_VALUE;
+
     private volatile int partition = -1;
     private StartReason startReason;
 

@@ -207,7 +207,7 @@ final class ChildStarter {
                             + "'; slow down, or raise distributed-supervisor.mailbox.max-memory");
         }
         CompletableFuture<NodeReply> asked = coordinators
-                .ask(new ChildRequest.Start(stored, UUID.randomUUID()), timeout, remote)
+                .ask(new ChildRequest.Start(stored, UUID.randomUUID(), coordinators.asker()), timeout, remote)
                 .whenCompleteAsync((reply, failure) -> starting.release(size), Runnable::run);
         return place.name().equals(place.address().name())
                 ? asked

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.calls.TimeoutCauses;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
@@ -82,6 +83,10 @@ public final class CoordinatorClient {
             future.completeExceptionally(closedFailure());
         }
         return future;
+    }
+
+    Asker asker() {
+        return directory.asker();
     }
 
     int partitionOf(String name) {

@@ -244,7 +244,7 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
      * is no such child.
      */
     public CompletableFuture<NodeReply> wake(String child, @Nullable StoredSpec creates) {
-        return coordinators.ask(new ChildRequest.Wake(child, creates), settings.startTimeout());
+        return coordinators.ask(new ChildRequest.Wake(child, creates, coordinators.asker()), settings.startTimeout());
     }
 
     @Override

@@ -44,7 +44,7 @@ record Foundation(
         HazelcastChecks.check(hazelcast);
         // created before the threads, because it can throw an exception
         ChildTypes types = plan.types();
-        NodeIdentity identity = new NodeIdentity(plan.nodeName(), CommonSettings.of(plan));
+        NodeIdentity identity = new NodeIdentity(plan.nodeName(), settings.build(), CommonSettings.of(plan));
         String node = identity.nameOf(hazelcast.getCluster().getLocalMember());
         ChildWatch watch =
                 hazelcast.getUserContext().get(ChildWatch.KEY) instanceof ChildWatch set ? set : ChildWatch.NONE;

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.NodePin;
+import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.host.OtherHost;
@@ -78,6 +79,22 @@ public class HostLinks implements HostParts.Node {
         } catch (HazelcastInstanceNotActiveException e) {
             return OtherHost.NONE;
         }
+    }
+
+    @Override
+    public boolean isOfOtherBuild(String sender) {
+        return links.context().directory().isOfOtherBuild(sender);
+    }
+
+    @Override
+    public @Nullable String nodeOfCaller(ChildRecord record, String sender, long quietMillis) {
+        NodeContext context = links.context();
+        if (!context.leases().holds() || context.saves().whyNothingStarts() != null) {
+            return null; // the state could not be written
+        }
+        return context.directory()
+                .view()
+                .nodeOfCaller(record, sender, quietMillis, context.time().epochMillis());
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.time.ClockWatch;
 import io.github.distributedsupervisor.internal.transport.DisconnectedMembers;
 import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
+import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -122,7 +123,8 @@ public final class SupervisorAssembly {
         }
         if (migration != null && !directory.isClient()) {
             new PlainNameSweep(migration, children.host(), name -> {
-                        var unused = base.supervisor().get().wake(name, null);
+                        var unused = coordinators.ask(
+                                new NodeRequest.ChildRequest.Wake(name, null), settings.startTimeout());
                     })
                     .begin();
         }

@@ -43,7 +43,7 @@ public record ChildRequestHandler(
         } else if (!guard.holds()) {
             replyTo.accept(NodeReply.RETRY);
         } else if (request instanceof ChildRequest.Start start) {
-            coordinator.start(start.spec(), start.startId(), whenConfirmed(replyTo));
+            coordinator.start(start.spec(), start.startId(), start.asker(), whenConfirmed(replyTo));
         } else if (request instanceof ChildRequest.Terminate end) {
             coordinator.terminations.terminate(
                     end.name(), end.startId(), end.seenIncarnation(), end.incarnation(), whenConfirmed(replyTo));
@@ -56,7 +56,7 @@ public record ChildRequestHandler(
         } else if (request instanceof ChildRequest.Claim claim) {
             claims.handle(claim, replyTo);
         } else if (request instanceof ChildRequest.Wake wake) {
-            coordinator.wakings.wake(wake.name(), wake.onDemand(), replyTo);
+            coordinator.wakings.wake(wake.name(), wake.onDemand(), wake.asker(), replyTo);
         } else if (request instanceof ChildRequest.ReleaseFromQuarantine release) {
             coordinator.wakings.releaseFromQuarantine(release.name(), release.startId(), whenConfirmed(replyTo));
         } else if (request instanceof ChildRequest.Forwarded change) {

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
@@ -115,17 +116,17 @@ public final class Coordinator {
      * Starts a child unless its name is taken. A repeated request with the same id gets the same answer as the first
      * one.
      */
-    void start(StoredSpec spec, UUID id, Consumer<NodeReply> replyTo) {
-        read(spec.name(), replyTo, record -> start(spec, record, id, replyTo));
+    void start(StoredSpec spec, UUID id, Asker asker, Consumer<NodeReply> replyTo) {
+        read(spec.name(), replyTo, record -> start(spec, record, id, asker, replyTo));
     }
 
     /** The same with the result of a {@link #read} that has just ended. */
-    void start(StoredSpec spec, @Nullable ChildRecord record, UUID id, Consumer<NodeReply> replyTo) {
+    void start(StoredSpec spec, @Nullable ChildRecord record, UUID id, Asker asker, Consumer<NodeReply> replyTo) {
         List<Consumer<@Nullable NodeReply>> waiting = creations.get(spec.name());
         if (waiting != null) {
             waiting.add(failure -> {
                 if (failure == null) {
-                    start(spec, id, replyTo);
+                    start(spec, id, asker, replyTo);
                 } else {
                     replyTo.accept(failure);
                 }
@@ -135,7 +136,7 @@ public final class Coordinator {
         } else if (answers.containsKey(id)) {
             replyTo.accept(answers.get(id));
         } else if (record == null || !record.live()) {
-            create(spec, record, id, replyTo);
+            create(spec, record, id, asker, replyTo);
         } else if (record.phase() == Phase.STOPPING || !certainlyExists(record)) {
             replyTo.accept(NodeReply.RETRY);
         } else {
@@ -194,9 +195,10 @@ public final class Coordinator {
         return why == null ? NodeReply.ok(incarnation) : NodeReply.declined(why);
     }
 
-    private void create(StoredSpec spec, @Nullable ChildRecord previous, UUID id, Consumer<NodeReply> replyTo) {
+    private void create(
+            StoredSpec spec, @Nullable ChildRecord previous, UUID id, Asker asker, Consumer<NodeReply> replyTo) {
         ClusterView view = directory.view();
-        String node = firstNodes.choose(spec, id, previous, view);
+        String node = firstNodes.choose(spec, id, asker, previous, view);
         NodeReply unable = node == null ? whyNoNodeCan(spec, view) : null;
         if (unable != null) {
             replyTo.accept(unable);
@@ -212,7 +214,10 @@ public final class Coordinator {
         String firstHost = node == null ? null : context.claims().firstHost(node);
         long lowest = context.takeovers().lowestIncarnation(now);
         ChildRecord created = firstNodes.withReason(
-                ChildRecord.create(RunPlanner.begin(spec, now), previous, firstHost, id, lowest, now), previous, view);
+                ChildRecord.create(RunPlanner.begin(spec, now), previous, firstHost, id, lowest, now),
+                asker,
+                previous,
+                view);
         Consumer<NodeReply> failed = reply -> {
             replyTo.accept(reply);
             creationEnded(spec.name(), reply);
@@ -235,7 +240,7 @@ public final class Coordinator {
                     if (!outcome.applied() && ChildRecord.same(outcome.current(), previous)) {
                         replyTo.accept(NodeReply.RETRY); // the owner of the record does not see all these members
                     } else if (!outcome.applied()) {
-                        start(spec, id, replyTo);
+                        start(spec, id, asker, replyTo);
                     } else if (node == null) {
                         replyTo.accept(NodeReply.ok(created.incarnation()));
                     } else if (firstHost == null) {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.placement;
 
 import io.github.distributedsupervisor.ChildFailure;
+import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -30,34 +31,35 @@ final class FirstNodes {
     };
 
     /** Whether the next start on demand after a failed one would be on another node. */
-    boolean hasAlternative(StoredSpec spec, ClusterView view) {
-        return takingTurns(spec, true, view).size() > 1;
+    boolean hasAlternative(StoredSpec spec, Asker asker, ClusterView view) {
+        return takingTurns(spec, true, asker, view).size() > 1;
     }
 
     /** An explicit start may come from a runner that needs the code of its own node, which still warms up. */
-    private static Set<String> takingTurns(StoredSpec spec, boolean onDemand, ClusterView view) {
+    private static Set<String> takingTurns(StoredSpec spec, boolean onDemand, Asker asker, ClusterView view) {
         if (!FailedStarts.mayRunAnywhere(spec, view)) {
             return Set.of();
         }
-        return onDemand ? view.nodesFor(spec.type()) : view.nodesWith(spec.type());
+        return view.builds().inUse(onDemand ? view.nodesFor(spec.type()) : view.nodesWith(spec.type()), asker.build());
     }
 
     /** Returns null when no node can run the child now. */
     @Nullable
-    String choose(StoredSpec spec, UUID start, @Nullable ChildRecord tombstone, ClusterView view) {
-        String usual = view.placementOf(spec);
-        Set<String> nodes = hasFailed(tombstone) ? takingTurns(spec, StartIds.isOnDemand(start), view) : Set.of();
+    String choose(StoredSpec spec, UUID start, Asker asker, @Nullable ChildRecord tombstone, ClusterView view) {
+        String usual = view.placementOf(spec, asker);
+        Set<String> nodes =
+                hasFailed(tombstone) ? takingTurns(spec, StartIds.isOnDemand(start), asker, view) : Set.of();
         return usual != null && nodes.size() > 1
                 ? FailedStarts.nodeAfter(tried.getOrDefault(spec.name(), usual), nodes)
                 : usual;
     }
 
     /** Keeps the failure in the new record, because a move for balance would return the child to the node that failed. */
-    ChildRecord withReason(ChildRecord created, @Nullable ChildRecord tombstone, ClusterView view) {
+    ChildRecord withReason(ChildRecord created, Asker asker, @Nullable ChildRecord tombstone, ClusterView view) {
         ChildFailure failure = tombstone == null ? null : tombstone.history().lastFailure();
         return failure != null
                         && hasFailed(tombstone)
-                        && takingTurns(created.spec(), StartIds.isOnDemand(created.startId()), view)
+                        && takingTurns(created.spec(), StartIds.isOnDemand(created.startId()), asker, view)
                                         .size()
                                 > 1
                 ? created.movedAfter(FailedStarts.marked(FailureText.withoutStack(failure)), created.changedAt())

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.placement;
 
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeFacts;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import java.util.HashMap;
 import java.util.List;
@@ -8,34 +9,41 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Who owns and who coordinates each partition, as one node sees it.
  *
  * @param states the states of the members
- * @param warming the members whose applications are not ready yet
+ * @param offers what else decides which children the members may have
  * @param owners by the numbers of the partitions
  * @param mine the partitions that this node coordinates
  */
 record Layout(
         String self,
         Map<String, NodeState> states,
-        Set<String> warming,
+        Map<String, Offer> offers,
         Map<Integer, @Nullable String> owners,
         Set<Integer> mine) {
 
-    static final Layout NONE = new Layout("", Map.of(), Set.of(), Map.of(), Set.of());
+    record Offer(NodeFacts facts, String build) {}
+
+    static final Layout NONE = new Layout("", Map.of(), Map.of(), Map.of(), Set.of());
 
     /** The current layout; this one if nothing has changed. */
     Layout update(ClusterView view, Map<Integer, @Nullable String> newOwners) {
         Map<String, NodeState> newStates = new HashMap<>();
         view.members().forEach(member -> newStates.put(member, view.stateOf(member)));
-        Set<String> newWarming = view.members().stream().filter(view::warmsUp).collect(Collectors.toSet());
+        Map<String, Offer> newOffers = new HashMap<>();
+        view.members()
+                .forEach(member -> newOffers.put(
+                        member,
+                        new Offer(
+                                view.factsOf(member).withoutLoad(),
+                                view.builds().of(member))));
         if (self.equals(view.self())
                 && states.equals(newStates)
-                && warming.equals(newWarming)
+                && offers.equals(newOffers)
                 && owners.equals(newOwners)) {
             return this;
         }
@@ -45,7 +53,7 @@ record Layout(
                 newMine.add(partition);
             }
         });
-        return new Layout(view.self(), newStates, newWarming, newOwners, newMine);
+        return new Layout(view.self(), newStates, newOffers, newOwners, newMine);
     }
 
     /** The partitions with another owner than before, and those that this node has begun or ceased to coordinate. */

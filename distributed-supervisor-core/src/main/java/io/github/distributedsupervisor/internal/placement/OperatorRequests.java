@@ -105,7 +105,7 @@ public record OperatorRequests(
         boolean stays = !next.notes().suspended()
                 && next.pin() == null
                 && view.nodesFor(next.type()).contains(view.self());
-        host.update(child, request.spec(), stays ? view.self() : view.placementOf(next), replyTo);
+        host.update(child, request.spec(), stays ? view.self() : view.placementOf(next, view.asker()), replyTo);
     }
 
     private void updateUnhosted(ChildRequest.Update request, ChildRecord record, Consumer<NodeReply> replyTo) {

@@ -207,7 +207,7 @@ public final class ReconcileLoop {
         sweep = false;
         if (now != layout) {
             checks.partitions(now.movedSince(layout), 0, WorkQueue.Urgency.MOVED);
-            if (!now.states().equals(layout.states()) || !now.warming().equals(layout.warming())) {
+            if (!now.states().equals(layout.states()) || !now.offers().equals(layout.offers())) {
                 checks.partitions(now.owners().keySet(), 0, WorkQueue.Urgency.SOON);
             }
             parts.moves().see(view);

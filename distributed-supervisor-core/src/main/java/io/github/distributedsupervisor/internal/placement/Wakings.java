@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
@@ -43,7 +44,7 @@ record Wakings(
      *
      * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it. It names the tenant that creates an entity
      */
-    void wake(String name, @Nullable StoredSpec known, Consumer<NodeReply> replyTo) {
+    void wake(String name, @Nullable StoredSpec known, Asker asker, Consumer<NodeReply> replyTo) {
         if (claimed.contains(name)) {
             assignments.await(name, replyTo);
             return;
@@ -57,9 +58,10 @@ record Wakings(
                 resume(
                         record,
                         SpecChanges.merge(record.spec(), known, context.time().epochMillis()),
+                        asker,
                         replyTo);
             } else if (record != null && record.phase() == Phase.PASSIVE) {
-                resume(record, reply -> {
+                resume(record, asker, reply -> {
                     if (reply.isOk()) {
                         assignments.await(name, replyTo);
                     } else {
@@ -75,30 +77,32 @@ record Wakings(
             } else {
                 StoredSpec spec = Objects.requireNonNullElse(types.onDemand(name), known)
                         .ownedBy(known.notes().owner());
-                startOnDemand(spec, record, reply -> retryElsewhere(spec, reply, replyTo));
+                startOnDemand(spec, record, asker, reply -> retryElsewhere(spec, asker, reply, replyTo));
             }
         });
     }
 
     /** Gives a child whose first start has failed one more attempt, on another node. Passes any other reply on. */
-    private void retryElsewhere(StoredSpec spec, NodeReply first, Consumer<NodeReply> replyTo) {
+    private void retryElsewhere(StoredSpec spec, Asker asker, NodeReply first, Consumer<NodeReply> replyTo) {
         ChildFailure failure = first.status() == NodeReply.Status.FAILED ? first.failure() : null;
         if (failure == null
                 || FatalError.is(failure)
                 || context.lookup().isOutage(failure)
-                || !firstNodes.hasAlternative(spec, context.directory().view())) {
+                || !firstNodes.hasAlternative(spec, asker, context.directory().view())) {
             replyTo.accept(first);
         } else {
-            coordinator.read(spec.name(), replyTo, tombstone -> startOnDemand(spec, tombstone, replyTo));
+            coordinator.read(spec.name(), replyTo, tombstone -> startOnDemand(spec, tombstone, asker, replyTo));
         }
     }
 
     /** Names the node if it can. On a busy node, the child may be asleep again before its caller has looked it up. */
-    private void startOnDemand(StoredSpec spec, @Nullable ChildRecord tombstone, Consumer<NodeReply> replyTo) {
+    private void startOnDemand(
+            StoredSpec spec, @Nullable ChildRecord tombstone, Asker asker, Consumer<NodeReply> replyTo) {
         coordinator.start(
                 spec,
                 tombstone,
                 StartIds.onDemand(UUID.randomUUID()),
+                asker,
                 reply -> replyTo.accept(
                         reply.isOk() && host.find(spec.name()) != null
                                 ? NodeReply.runsOn(context.directory().self())
@@ -113,7 +117,7 @@ record Wakings(
         Consumer<NodeReply> nobody = reply -> {};
         records.read(name, nobody, record -> {
             if (record != null && record.phase() == Phase.PASSIVE) {
-                resume(record, nobody);
+                resume(record, null, nobody);
             }
         });
     }
@@ -129,7 +133,7 @@ record Wakings(
             if (record != null
                     && record.phase() == Phase.QUARANTINED
                     && (seen == null || record.startId().equals(seen))) {
-                resume(record, replyTo);
+                resume(record, null, replyTo);
             } else if (record != null && record.live() && record.startId().equals(seen)) {
                 replyTo.accept(NodeReply.ok(record.incarnation()));
             } else {
@@ -138,12 +142,12 @@ record Wakings(
         });
     }
 
-    private void resume(ChildRecord record, Consumer<NodeReply> replyTo) {
-        resume(record, record.spec(), replyTo);
+    private void resume(ChildRecord record, @Nullable Asker asker, Consumer<NodeReply> replyTo) {
+        resume(record, record.spec(), asker, replyTo);
     }
 
-    private void resume(ChildRecord record, StoredSpec spec, Consumer<NodeReply> replyTo) {
-        String node = context.directory().view().placementOf(spec);
+    private void resume(ChildRecord record, StoredSpec spec, @Nullable Asker asker, Consumer<NodeReply> replyTo) {
+        String node = context.directory().view().placementOf(spec, asker);
         if (node != null && claims.wakesAtOnce(record)) {
             // one statement instead of two; if the claim fails, the child sleeps on
             String name = record.name(); // the claim must not keep the record in memory

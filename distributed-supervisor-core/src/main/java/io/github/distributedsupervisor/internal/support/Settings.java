@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockDirectory null for the default
  * @param restartIntensity null if the application has set none, which differs from setting the default values
  * @param restartBackOff the same
+ * @param build empty for none
  * @param failoverSlice how many records a node reads or claims at a time after the loss of another node
  * @param directNodes with more members, a node pauses between retries for its lease and between routine checks
  */
@@ -47,6 +48,7 @@ public record Settings(
         @Nullable RestartBackOff restartBackOff,
         Set<String> nodes,
         PlacementStrategy placement,
+        String build,
         Quorum quorum,
         @Nullable Path lockDirectory,
         Duration lease,
@@ -109,6 +111,10 @@ public record Settings(
         }
         nodes = Set.copyOf(nodes);
         Objects.requireNonNull(placement, "placement");
+        require(
+                build.length() <= 200 && build.equals(LogText.of(build)),
+                "build must have at most 200 printable characters",
+                LogText.of(build));
         Objects.requireNonNull(quorum, "quorum");
         if (lease.compareTo(SHORTEST_LEASE) < 0) {
             throw new IllegalArgumentException("lease must be at least " + SHORTEST_LEASE.toMillis() + " ms, but is "
@@ -146,6 +152,7 @@ public record Settings(
         public @Nullable RestartBackOff restartBackOff;
         public Set<String> nodes = Set.of();
         public PlacementStrategy placement = PlacementStrategy.partitionOwner();
+        public String build = "";
         public Quorum quorum = Quorum.majority();
         public @Nullable Path lockDirectory;
         public Duration lease = Duration.ofSeconds(LEASE_SECONDS);
@@ -187,6 +194,7 @@ public record Settings(
                 draft.restartBackOff,
                 draft.nodes,
                 draft.placement,
+                draft.build,
                 draft.quorum,
                 draft.lockDirectory,
                 draft.lease,

@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.transport;
 
+import io.github.distributedsupervisor.internal.placement.decisions.Builds;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.placement.decisions.Traffic;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param standing null unless a database decides which nodes run children
  * @param bottleneck what its children may be waiting for, such as a connection; empty for nothing
  * @param warmsUp whether its application is not ready yet. This ends once, without a new version
+ * @param build the build of its application
+ * @param traffic what its application sends to children; not sent without a build
  */
 public record Announcement(
         String node,
@@ -36,7 +40,42 @@ public record Announcement(
         int format,
         @Nullable Standing standing,
         String bottleneck,
-        boolean warmsUp) {
+        boolean warmsUp,
+        String build,
+        Traffic traffic) {
+
+    /** That of a node without a build. */
+    public Announcement(
+            String node,
+            String name,
+            NodeState state,
+            int children,
+            String settings,
+            long version,
+            Electorate electorate,
+            @Nullable Set<String> types,
+            long time,
+            int format,
+            @Nullable Standing standing,
+            String bottleneck,
+            boolean warmsUp) {
+        this(
+                node,
+                name,
+                state,
+                children,
+                settings,
+                version,
+                electorate,
+                types,
+                time,
+                format,
+                standing,
+                bottleneck,
+                warmsUp,
+                Builds.UNNAMED,
+                Traffic.NONE);
+    }
 
     /** What this node announces: the newest format that it reads. */
     public static final int FORMAT = 13;
@@ -56,7 +95,7 @@ public record Announcement(
 
     /** Whether the node takes other children than before, although its state and version are the same. */
     public boolean offersOtherThan(Announcement before) {
-        return warmsUp != before.warmsUp || !Objects.equals(types, before.types);
+        return warmsUp != before.warmsUp || !Objects.equals(types, before.types) || !build.equals(before.build);
     }
 
     public boolean knowsTenants() {

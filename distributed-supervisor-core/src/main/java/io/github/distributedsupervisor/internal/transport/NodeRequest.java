@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.transport;
 
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -39,14 +40,19 @@ public sealed interface NodeRequest {
         sealed interface Forwarded extends Named {}
 
         /** To a coordinator: start the child unless its name is taken. */
-        record Start(StoredSpec spec, UUID startId) implements Named {
+        record Start(StoredSpec spec, UUID startId, Asker asker) implements Named {
+
+            public Start(StoredSpec spec, UUID startId) {
+                this(spec, startId, Asker.UNNAMED);
+            }
+
             @Override
             public String name() {
                 return spec.name();
             }
         }
 
-        /** To a coordinator: handle each start. Answer RETRY for those that take longer than the others. */
+        /** To a coordinator: handle each start. All have the same asker. Answer RETRY for those that take longer than the others. */
         record StartMany(List<Start> starts) implements ChildRequest {}
 
         /**
@@ -98,7 +104,12 @@ public sealed interface NodeRequest {
          *
          * @param onDemand the child to start, if it has an on-demand type that the sender knows
          */
-        record Wake(String name, @Nullable StoredSpec onDemand) implements Named {}
+        record Wake(String name, @Nullable StoredSpec onDemand, Asker asker) implements Named {
+
+            public Wake(String name, @Nullable StoredSpec onDemand) {
+                this(name, onDemand, Asker.UNNAMED);
+            }
+        }
 
         /**
          * To a coordinator: release the child from quarantine.

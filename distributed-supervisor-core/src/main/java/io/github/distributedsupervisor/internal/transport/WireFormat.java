@@ -5,7 +5,9 @@ import com.hazelcast.internal.nio.BufferObjectDataOutput;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.internal.placement.decisions.Builds;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.placement.decisions.Traffic;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query.Listing;
 import java.io.IOException;
@@ -31,6 +33,9 @@ final class WireFormat {
 
     /** The optional mark after that. */
     private static final byte WARMS_UP = 3;
+
+    /** Marks the optional build after that, with its traffic. */
+    private static final byte BUILD = 4;
 
     /** Follows the standing. A node of 0.7.0 lists only those that send it. */
     private static final int USES_ROWS = 1;
@@ -172,6 +177,13 @@ final class WireFormat {
         if (announcement.warmsUp()) {
             out.writeByte(WARMS_UP);
         }
+        if (!announcement.build().equals(Builds.UNNAMED)) {
+            out.writeByte(BUILD);
+            out.writeString(announcement.build());
+            out.writeLong(announcement.traffic().recent());
+            out.writeLong(announcement.traffic().lastAt());
+            out.writeLong(announcement.traffic().steadyAt());
+        }
     }
 
     private static void writeStanding(Standing standing, ObjectDataOutput out) throws IOException {
@@ -244,6 +256,10 @@ final class WireFormat {
         if (standing != null && follows(SILENCE, in, end)) {
             standing = standing.withSilence(in.readLong());
         }
+        boolean warmsUp = follows(WARMS_UP, in, end);
+        boolean hasBuild = follows(BUILD, in, end);
+        String build = hasBuild ? readText(in) : Builds.UNNAMED;
+        Traffic traffic = hasBuild ? new Traffic(in.readLong(), in.readLong(), in.readLong()) : Traffic.NONE;
         return new Announcement(
                 node,
                 name,
@@ -257,6 +273,8 @@ final class WireFormat {
                 format,
                 standing,
                 bottleneck,
-                follows(WARMS_UP, in, end));
+                warmsUp,
+                build,
+                traffic);
     }
 }

@@ -6,6 +6,7 @@ import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.SpecFormat;
@@ -79,8 +80,10 @@ final class WireNodeRequest {
         if (request instanceof ChildRequest.Start start) {
             spec = start.spec();
             id = start.startId();
+            node = textOf(start.asker());
         } else if (request instanceof ChildRequest.StartMany many) {
             starts = many.starts();
+            node = starts.isEmpty() ? null : textOf(starts.get(0).asker());
         } else if (request instanceof ChildRequest.Terminate terminate) {
             id = terminate.startId();
             numbers = id == null ? Map.of() : Map.of(name, terminate.seenIncarnation());
@@ -100,6 +103,7 @@ final class WireNodeRequest {
             states = asleep == null ? List.of() : List.of(RecordFormat.toBytes(asleep.requireWhole()));
         } else if (request instanceof ChildRequest.Wake wake) {
             spec = wake.onDemand();
+            node = textOf(wake.asker());
         } else if (request instanceof ChildRequest.ReleaseFromQuarantine release) {
             id = release.startId();
         } else if (request instanceof ChildRequest.MergeState merge) {
@@ -172,7 +176,7 @@ final class WireNodeRequest {
 
     private NodeRequest toRequest() throws IOException {
         return switch (kind) {
-            case START -> new ChildRequest.Start(requireNonNull(spec), requireNonNull(id));
+            case START -> new ChildRequest.Start(requireNonNull(spec), requireNonNull(id), asker());
             case START_MANY -> new ChildRequest.StartMany(starts);
             case TERMINATE -> new ChildRequest.Terminate(name, id, numberOfChild(), number);
             case RUN -> new ChildRequest.Run(name, number);
@@ -184,7 +188,7 @@ final class WireNodeRequest {
                         number,
                         StartReason.values()[(int) numberOfChild()],
                         states.isEmpty() ? null : RecordFormat.fromBytes(states.get(0)));
-            case WAKE -> new ChildRequest.Wake(name, spec);
+            case WAKE -> new ChildRequest.Wake(name, spec, asker());
             case RELEASE_FROM_QUARANTINE -> new ChildRequest.ReleaseFromQuarantine(name, id);
             case MERGE_STATE ->
                 new ChildRequest.MergeState(name, states.get(0), states.size() > 1 ? states.get(1) : null);
@@ -223,6 +227,19 @@ final class WireNodeRequest {
                 new LoanRequest.Lend(name, incarnationOfLoan(), numberOfLoan(), number % 2 == 1, number / 2, states);
             case ASK_LOANS -> new LoanRequest.AskLoans(name, incarnationOfLoan(), numberOfLoan(), number);
         };
+    }
+
+    /** A node of 0.7.0 leaves this field of a start or a wake empty, and ignores it. */
+    private static @Nullable String textOf(Asker asker) {
+        return asker.equals(Asker.UNNAMED) ? null : asker.node() + " " + asker.build();
+    }
+
+    private Asker asker() {
+        if (node == null) {
+            return Asker.UNNAMED;
+        }
+        int space = node.indexOf(' ');
+        return new Asker(node.substring(0, space), node.substring(space + 1));
     }
 
     private long incarnationOfLoan() {
@@ -277,11 +294,11 @@ final class WireNodeRequest {
         announcement = WireFormat.readNestedAnnouncement(in);
         listing = WireFormat.readNested(in, WireFormat::readListing);
         states = WireFormat.readList(in, WireFormat::readBytes);
-        starts = kind == Kind.START_MANY ? WireFormat.readList(in, WireNodeRequest::readStart) : List.of();
+        starts = kind == Kind.START_MANY ? WireFormat.readList(in, this::readStart) : List.of();
     }
 
-    private static ChildRequest.Start readStart(ObjectDataInput in) throws IOException {
+    private ChildRequest.Start readStart(ObjectDataInput in) throws IOException {
         StoredSpec child = requireNonNull(WireFormat.readNested(in, SpecFormat::read));
-        return new ChildRequest.Start(child, UUID.fromString(WireFormat.readText(in)));
+        return new ChildRequest.Start(child, UUID.fromString(WireFormat.readText(in)), asker());
     }
 }

@@ -11,7 +11,7 @@ class NodeIdentityTest {
     @ParameterizedTest
     @CsvSource({"majority, true", "2, true", "1, false"})
     void sharesAClusterOnlyWithNodesThatNeedAQuorum(String announced, boolean shares) {
-        NodeIdentity identity = new NodeIdentity(null, Map.of("min-nodes", "majority"));
+        NodeIdentity identity = new NodeIdentity(null, "", Map.of("min-nodes", "majority"));
 
         assertThat(identity.differencesFrom("min-nodes=" + announced + "\n").stream()
                         .allMatch(NodeIdentity::mayDiffer))

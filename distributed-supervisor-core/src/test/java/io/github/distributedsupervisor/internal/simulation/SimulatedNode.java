@@ -178,7 +178,7 @@ final class SimulatedNode {
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
                         hazelcast.instance(),
-                        new NodeIdentity(process(), Map.of("lease", lease.toString())),
+                        new NodeIdentity(process(), "", Map.of("lease", lease.toString())),
                         transport,
                         new NodeEvents(NOBODY_LISTENS, NodeMonitoring.NONE, null, List.of(directoryLinks, messages)),
                         PlacementStrategy.partitionOwner(),

@@ -138,6 +138,7 @@ final class SupervisorViews {
      * @param children how many children it hosts; -1 when it did not answer
      * @param load how busy its process keeps the processors, from 0 to 1; null when it is not known
      * @param version the version of its application, or null
+     * @param build the build of its application; null for a node of 0.7.0
      */
     public record HostingNode(
             String id,
@@ -147,7 +148,8 @@ final class SupervisorViews {
             boolean draining,
             long children,
             @Nullable Double load,
-            @Nullable String version) {
+            @Nullable String version,
+            @Nullable String build) {
 
         static HostingNode of(SupervisorNode node, long children, @Nullable Double load) {
             return new HostingNode(
@@ -158,7 +160,8 @@ final class SupervisorViews {
                     node.draining(),
                     children,
                     load,
-                    node.version());
+                    node.version(),
+                    node.build());
         }
     }
 

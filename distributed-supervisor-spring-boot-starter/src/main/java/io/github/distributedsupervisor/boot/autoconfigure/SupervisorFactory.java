@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.boot.internal.children.ChildTypes;
 import io.github.distributedsupervisor.boot.internal.jdbc.JdbcClusterDatabase;
 import io.github.distributedsupervisor.boot.internal.jdbc.members.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.listeners.DurableListeners;
+import io.github.distributedsupervisor.boot.internal.setup.BuildChecksum;
 import io.github.distributedsupervisor.boot.internal.setup.GivenProperties;
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.boot.internal.setup.OutageTolerance;
@@ -26,6 +27,7 @@ import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +134,9 @@ class SupervisorFactory {
             Supplier<@Nullable JdbcClusterDatabase> stores) {
         try {
             properties.applyTo(builder.name(name), property -> new GivenProperties(environment).has(name, property));
+            if (ofTest == null) {
+                builder.buildName(buildOf(properties));
+            }
         } catch (IllegalArgumentException e) {
             throw new InvalidSupervisorSetupException(
                     "The configuration of the supervisor '" + name + "' is not valid: " + e.getMessage(),
@@ -187,6 +192,14 @@ class SupervisorFactory {
                     properties.messages().policies());
         }
         return builder.build();
+    }
+
+    private String buildOf(SupervisorProperties properties) {
+        String given = properties.build();
+        return given != null && !given.isBlank()
+                ? given
+                : BuildChecksum.of(Objects.requireNonNullElse(
+                        beanFactory.getBeanClassLoader(), getClass().getClassLoader()));
     }
 
     private void startLostChildren(String supervisor, JdbcClusterDatabase store) {

@@ -8,6 +8,7 @@ const REASONS = {
   STRATEGY: 'the placement strategy chose it',
   DEPUTY: 'the node that keeps its record takes no children now',
   TYPE_ELSEWHERE: 'the node that keeps its record does not know its type',
+  BUILD_ELSEWHERE: 'the node that keeps its record has another build',
   TYPE_NOWHERE: 'no node knows its type',
   NOWHERE: 'no node can take it now',
 };

@@ -32,6 +32,7 @@ function card(node, summary, streams) {
     streams?.read > 0 && `reads ${count(streams.read, 'stream', 'streams')}`,
     node.load !== null && `${Math.round(100 * node.load)}\u00a0%\u00a0CPU`,
     node.version && `version ${node.version}`,
+    node.build && `build ${node.build}`,
   ];
   const action = node.draining ? 'undrain' : nodes.length > 1 && 'drain';
   return make('li', { class: 'node', 'data-key': node.id, style: owner(node.name) }, swatch(node.name),

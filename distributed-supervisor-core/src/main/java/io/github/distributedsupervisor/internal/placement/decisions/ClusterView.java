@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param stableMillis how long members and partitions have been unchanged
  * @param facts more data about the nodes
  * @param strategy chooses the node for each child
+ * @param builds the builds of the nodes, and their traffic
  */
 public record ClusterView(
         String self,
@@ -30,14 +31,32 @@ public record ClusterView(
         Function<String, @Nullable String> ownerOf,
         long stableMillis,
         Map<String, NodeFacts> facts,
-        PlacementStrategy strategy) {
+        PlacementStrategy strategy,
+        Builds builds) {
+
+    /** A cluster whose nodes announce no build. */
+    public ClusterView(
+            String self,
+            Set<String> members,
+            Map<String, NodeState> states,
+            Function<String, @Nullable String> ownerOf,
+            long stableMillis,
+            Map<String, NodeFacts> facts,
+            PlacementStrategy strategy) {
+        this(self, members, states, ownerOf, stableMillis, facts, strategy, Builds.NONE);
+    }
+
+    /** This node as the one that asks for a child. */
+    public Asker asker() {
+        return new Asker(self, builds.of(self));
+    }
 
     /** Also for a node that is leaving. */
     public boolean hasType(String node, String type) {
         return factsOf(node).types() != null && factsOf(node).runs(type);
     }
 
-    NodeFacts factsOf(String node) {
+    public NodeFacts factsOf(String node) {
         return facts.getOrDefault(node, NodeFacts.NONE);
     }
 
@@ -110,6 +129,58 @@ public record ClusterView(
     }
 
     /**
+     * Those of them that get a child for an asker. They are of its build if that has any, and otherwise of the build
+     * with the traffic. While no node serves, an asker that warms up keeps the child, because only its own runners know
+     * what they have loaded.
+     *
+     * @param asker null when nobody asks, as for a reminder
+     */
+    public Set<String> nodesFor(String type, @Nullable Asker asker) {
+        Set<String> able = nodesFor(type);
+        if (asker != null && warmsUp(asker.node()) && able.contains(asker.node())) {
+            return new TreeSet<>(Set.of(asker.node()));
+        }
+        return builds.select(able, asker == null ? null : asker.build());
+    }
+
+    /** Those of them that get a child which has run on a node, or was meant for it. That node may be gone. */
+    Set<String> nodesAfter(String type, String former) {
+        Set<String> able = nodesFor(type);
+        return builds.select(able, ready(former) ? builds.of(former) : builds.heirOf(former, able, alive(former)));
+    }
+
+    /**
+     * Whether a node may take a child that runs nowhere, although it need not be the node that {@link #placementOf}
+     * prefers. A pin or a strategy of the application leaves no such choice.
+     */
+    public boolean mayTake(String node, StoredSpec spec, @Nullable Asker asker) {
+        return FailedStarts.mayRunAnywhere(spec, this) && !spec.notes().suspended()
+                ? nodesFor(spec.type(), asker).contains(node)
+                : node.equals(placementOf(spec, asker));
+    }
+
+    /**
+     * The node to which a child of this node moves for a caller of another build; null when it stays.
+     *
+     * @param quietMillis for how long the build of this node has not called it
+     * @param now epoch millis
+     */
+    public @Nullable String nodeOfCaller(ChildRecord record, String caller, long quietMillis, long now) {
+        String build = builds.of(caller);
+        if (!ready(self)
+                || !builds.attracts(build, builds.of(self), quietMillis)
+                || FailedStarts.keepsItsNode(record, this, now)) {
+            return null;
+        }
+        String coordinator = coordinatorOf(record.name(), ownerOf.apply(record.name()));
+        if (coordinator == null || builds.of(coordinator).equals(Builds.UNNAMED)) {
+            return null; // a node of 0.7.0 would move it back
+        }
+        String node = placementOf(record.spec(), new Asker(caller, build));
+        return node != null && builds.of(node).equals(build) ? node : null;
+    }
+
+    /**
      * The cluster right after the loss of a node: the first backup owns the partitions of the lost node.
      *
      * @param replicas for a name, the members that have a replica of its partition, in the order in which they would
@@ -127,17 +198,22 @@ public record ClusterView(
                             .orElse(null)
                     : owner;
         };
-        return new ClusterView(self, others, states, newOwnerOf, stableMillis, facts, strategy);
+        return new ClusterView(self, others, states, newOwnerOf, stableMillis, facts, strategy, builds.without(lost));
     }
 
-    /** The node for a new child; null when no node can run it. */
+    /** The node for a child that nobody asks for; null when no node can run it. */
     public @Nullable String placementOf(StoredSpec spec) {
-        return new Placer(this).choose(spec, null);
+        return placementOf(spec, null);
     }
 
-    /** The node for a child with this name, regardless of its type. */
+    /** The node for a child that runs nowhere; null when no node can run it. */
+    public @Nullable String placementOf(StoredSpec spec, @Nullable Asker asker) {
+        return new Placer(this).chooseFor(spec, asker);
+    }
+
+    /** The node for a child with this name that this node starts, regardless of its type. */
     public @Nullable String placementOfName(String name) {
-        return placementOf(new StoredSpec("", name, new byte[0], Restart.PERMANENT, Shutdown.infinity()));
+        return placementOf(new StoredSpec("", name, new byte[0], Restart.PERMANENT, Shutdown.infinity()), asker());
     }
 
     /**

@@ -47,6 +47,7 @@ public final class FailedStarts {
     /**
      * The node that tries next; null when there is no other. The youngest comes first, because it has the new version in an
      * update. The others follow in turn. One that warms up comes last, and only for a state that the others cannot read.
+     * Only such a state goes to an idle build too.
      *
      * @param oldestFirst the members in the order in which they joined
      */
@@ -58,8 +59,11 @@ public final class FailedStarts {
             return null;
         }
         String type = record.spec().type();
+        Set<String> nodes = isUnreadable
+                ? view.nodesWith(type)
+                : view.builds().inUse(view.nodesFor(type), view.asker().build());
         List<String> able = oldestFirst.stream()
-                .filter((isUnreadable ? view.nodesWith(type) : view.nodesFor(type))::contains)
+                .filter(nodes::contains)
                 .sorted(Comparator.comparing(view::serves))
                 .toList();
         for (int i = 0; i < able.size(); i++) {
@@ -80,7 +84,7 @@ public final class FailedStarts {
      * Whether a child has failed to start since the nodes last changed, and has then found a node that works. A move for
      * balance would fail again.
      */
-    static boolean keepsItsNode(ChildRecord record, ReconcileInput input) {
+    static boolean keepsItsNode(ChildRecord record, ClusterView view, long now) {
         ChildFailure last = record.history().lastFailure();
         // the restart after a rollback adds no failure, but a later incarnation shows that a start has succeeded since
         if (last == null
@@ -89,9 +93,8 @@ public final class FailedStarts {
                         && record.incarnation() <= last.incarnation() + 1)) {
             return false;
         }
-        ClusterView view = input.view();
         return record.history().lastFailures().stream()
-                .filter(failure -> input.now() - failure.at().toEpochMilli() < view.stableMillis())
+                .filter(failure -> now - failure.at().toEpochMilli() < view.stableMillis())
                 .anyMatch(failure ->
                         isUnreadable(failure) || (isOfStart(failure) && mayRunAnywhere(record.spec(), view)));
     }

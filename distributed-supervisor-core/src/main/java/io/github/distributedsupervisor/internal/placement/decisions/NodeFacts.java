@@ -22,6 +22,11 @@ public record NodeFacts(
         return types == null || type.isEmpty() || types.contains(type);
     }
 
+    /** The facts that decide whether the node may have a child. */
+    public NodeFacts withoutLoad() {
+        return new NodeFacts(name, address, 0, types, warmsUp);
+    }
+
     boolean isCalled(String nameOrAddress) {
         return name.equals(nameOrAddress) || address.equals(nameOrAddress);
     }

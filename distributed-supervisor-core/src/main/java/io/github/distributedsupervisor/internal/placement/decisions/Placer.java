@@ -21,7 +21,10 @@ final class Placer {
     private final ClusterView view;
     private final Set<String> ready;
     private final Map<String, Integer> loads = new HashMap<>();
-    private final Map<String, Set<String>> able = new HashMap<>();
+    private final Map<Origin, Set<String>> able = new HashMap<>();
+
+    /** The children of a type that come from the same node, or from none. */
+    private record Origin(String type, @Nullable String node) {}
 
     Placer(ClusterView view) {
         this.view = view;
@@ -29,13 +32,38 @@ final class Placer {
         ready.forEach(node -> loads.put(node, view.factsOf(node).children()));
     }
 
-    /** The node for a child; null when no node can run it now. */
+    /**
+     * The node for a child that nobody asks for; null when no node can run it now.
+     *
+     * @param current its living host, or null
+     */
     @Nullable
     String choose(StoredSpec spec, @Nullable String current) {
+        return choose(spec, current, eligible(spec, current));
+    }
+
+    /** The same for a child that runs nowhere, because its host is lost or its hand-off has not arrived. */
+    @Nullable
+    String chooseAfter(StoredSpec spec, @Nullable String former) {
+        return choose(spec, null, eligible(spec, former));
+    }
+
+    /** The same for a child that runs nowhere, and that somebody may have asked for. */
+    @Nullable
+    String chooseFor(StoredSpec spec, @Nullable Asker asker) {
+        return choose(spec, null, view.nodesFor(spec.type(), asker));
+    }
+
+    private Set<String> eligible(StoredSpec spec, @Nullable String former) {
+        return able.computeIfAbsent(
+                new Origin(spec.type(), former),
+                origin -> former == null ? view.nodesFor(spec.type(), null) : view.nodesAfter(spec.type(), former));
+    }
+
+    private @Nullable String choose(StoredSpec spec, @Nullable String current, Set<String> eligible) {
         if (spec.notes().suspended() && current == null) {
             return null;
         }
-        Set<String> eligible = able.computeIfAbsent(spec.type(), view::nodesFor);
         NodePin pin = spec.pin();
         if (pin != null) {
             for (String node : view.nodesWith(spec.type())) {
@@ -49,14 +77,24 @@ final class Placer {
         }
         String owner = view.ownerOf().apply(spec.name());
         boolean byPartition = view.strategy() == PartitionOwnerPlacement.INSTANCE;
-        boolean ownerTakesNone =
-                owner == null || !view.ready(owner) || (view.warmsUp(owner) && !eligible.contains(owner));
-        if (byPartition && current != null && eligible.contains(current) && ownerTakesNone) {
-            return current; // the owner may not be able to store the record of a move, or will take the child soon
+        if (current != null
+                && eligible.contains(current)
+                && (view.warmsUp(current) || (byPartition && takesNoneFrom(current, owner)))) {
+            return current;
         }
         return byPartition || eligible.isEmpty()
                 ? Placement.choose(spec.name(), owner, eligible)
                 : askStrategy(spec, owner, current, eligible);
+    }
+
+    /**
+     * Whether a move to a third node would be in vain. The owner may not be able to store its record, or will take the
+     * child soon. An owner of another build has come with a deployment, which will move the child or the partition.
+     */
+    private boolean takesNoneFrom(String host, @Nullable String owner) {
+        return owner == null
+                || !view.serves(owner)
+                || !view.builds().of(owner).equals(view.builds().of(host));
     }
 
     private @Nullable String askStrategy(

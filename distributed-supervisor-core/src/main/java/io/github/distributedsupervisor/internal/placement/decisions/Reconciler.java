@@ -236,7 +236,7 @@ public final class Reconciler {
     }
 
     private static @Nullable Action assign(ChildRecord record, Placer placer, boolean hostDied) {
-        String node = placer.choose(record.spec(), null);
+        String node = placer.chooseAfter(record.spec(), hostDied ? record.host() : record.target());
         if (node == null) {
             return null;
         }
@@ -263,7 +263,7 @@ public final class Reconciler {
         boolean yields = view.ready(host)
                 && view.warmsUp(host)
                 && view.serves(better)
-                && !FailedStarts.keepsItsNode(record, input);
+                && !FailedStarts.keepsItsNode(record, input.view(), input.now());
         if (!yields && !mayMove(input, record, host, moves)) {
             later.check(record.name(), mustStayMillis(input, record));
             return null;
@@ -281,7 +281,7 @@ public final class Reconciler {
         return input.view().stableMillis() >= limits.stableAfterMillis()
                 && moves < limits.maxConcurrentMoves()
                 && hasStayed(input, record)
-                && !FailedStarts.keepsItsNode(record, input)
+                && !FailedStarts.keepsItsNode(record, input.view(), input.now())
                 && !input.view().anyLeaves();
     }
 

@@ -30,7 +30,9 @@ public record WhatIf(@Nullable String belongs, Reason reason, Map<String, @Nulla
         Map<String, @Nullable String> ifLost = new LinkedHashMap<>();
         for (String node : view.readyNodes()) {
             ClusterView rest = view.without(node, name -> replicas);
-            ifLost.put(node, new Placer(rest).choose(spec, node.equals(host) ? null : host));
+            ifLost.put(
+                    node,
+                    node.equals(host) ? new Placer(rest).chooseAfter(spec, host) : new Placer(rest).choose(spec, host));
         }
         return new WhatIf(belongs, reason(spec, belongs, view), ifLost);
     }
@@ -51,6 +53,9 @@ public record WhatIf(@Nullable String belongs, Reason reason, Map<String, @Nulla
         if (belongs.equals(owner)) {
             return Reason.PARTITION_OWNER;
         }
-        return view.serves(owner) ? Reason.TYPE_ELSEWHERE : Reason.DEPUTY;
+        if (owner == null || !view.serves(owner)) {
+            return Reason.DEPUTY;
+        }
+        return view.factsOf(owner).runs(spec.type()) ? Reason.BUILD_ELSEWHERE : Reason.TYPE_ELSEWHERE;
     }
 }

@@ -35,6 +35,8 @@ import org.springframework.util.unit.DataSize;
  * @param enabled Whether to create a supervisor.
  * @param name Name of the supervisor. Supervisors with the same name in a cluster work together.
  * @param nodeName Readable name of this node, by default its address.
+ * @param build Name of the application's build, by default a checksum of its classes and those of its dependencies.
+ *     Children run on the build whose callers ask for them. Give all nodes one name to spread children over all builds.
  * @param role 'node', or 'client' for a process that runs no child, job or listener. A client needs a database. Applies
  *     to all supervisors.
  * @param callTimeout Default timeout of a call. Unless set, it outlasts a failover: cluster.heartbeat-timeout, two
@@ -89,6 +91,7 @@ public record SupervisorProperties(
         String name,
 
         @Nullable String nodeName,
+        @Nullable String build,
         @DefaultValue("node") ProcessRole role,
         @Nullable Duration callTimeout,
         @DefaultValue(Settings.START_TIMEOUT_SECONDS + "s") Duration startTimeout,
