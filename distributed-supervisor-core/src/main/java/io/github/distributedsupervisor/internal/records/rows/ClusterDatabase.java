@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.records.Group;
@@ -20,7 +21,10 @@ public interface ClusterDatabase {
     /** Opens the row with the list of nodes. Called once for each supervisor. Does not block. */
     GroupStore openGroup();
 
-    /** Reads that row for any thread, without delaying a heartbeat. Blocks. */
+    /** Opens the rows of the short leases. Called once for each supervisor. Does not block. */
+    LeaseStore openLeases();
+
+    /** Reads the list for any thread, without delaying a heartbeat. Blocks. */
     default Group readGroup() {
         return openGroup().read();
     }

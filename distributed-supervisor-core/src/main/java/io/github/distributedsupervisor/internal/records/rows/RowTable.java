@@ -27,6 +27,9 @@ public interface RowTable {
     /** Stands for a take that does not depend on the term. */
     long ANY_TERM = -1;
 
+    /** Stands for a take that any process may make, even if the list does not name it. The list must still have its mark. */
+    long UNLISTED = -2;
+
     /** The due time of a sleeping child that is due, but that no node can run.  */
     long WAITING = 1;
 
@@ -82,7 +85,7 @@ public interface RowTable {
      * A change by somebody other than the host.
      *
      * @param read the version that the row must have; null when there must be no row
-     * @param term the term that the list must have
+     * @param term the term that the list must have, {@link #ANY_TERM} or {@link #UNLISTED}
      */
     record Take(Row row, @Nullable Version read, long term) {}
 
