@@ -5,8 +5,10 @@ import com.hazelcast.core.LifecycleService;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.DatabaseOfBuilder;
+import io.github.distributedsupervisor.internal.records.rows.MemoryLeases;
 import io.github.distributedsupervisor.internal.records.rows.MemoryList;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
@@ -96,6 +98,11 @@ final class TestDatabase extends MemoryRows.Tables {
         @Override
         public GroupStore openGroup() {
             return new MemoryList(this);
+        }
+
+        @Override
+        public LeaseStore openLeases() {
+            return new MemoryLeases(this);
         }
 
         @Override

@@ -179,6 +179,7 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     methods.sender());
             return new JdbcClusterDatabase(
                     database.statements(),
+                    database.statementsOfLeases(),
                     database.tables(),
                     ofTables,
                     owner,

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
@@ -49,6 +50,9 @@ public class MemoryRows implements RowTable {
                 Comparator.comparing(StoredReceipt.Key::child).thenComparing(StoredReceipt.Key::hash));
 
         public volatile Group list = Group.NONE;
+
+        /** The short leases, by their ids. */
+        public final NavigableMap<String, LeaseRow> leases = new ConcurrentSkipListMap<>();
 
         /** Writes the row of a child, and those of its receipts. */
         public void put(StoredChild child) {
@@ -127,7 +131,8 @@ public class MemoryRows implements RowTable {
     }
 
     protected boolean allows(Group list, Take take) {
-        return list.marked() && list.lists(node) && (take.term() == ANY_TERM || take.term() == list.term());
+        boolean listed = list.lists(node) && (take.term() == ANY_TERM || take.term() == list.term());
+        return list.marked() && (listed || take.term() == UNLISTED);
     }
 
     protected boolean isAsRead(Take take, @Nullable Version present) {

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.connections.Connection
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.boot.internal.jdbc.members.JdbcGroupStore;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.JdbcLeaseStore;
 import io.github.distributedsupervisor.boot.internal.jdbc.rows.JdbcRowTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.rows.OwnedRowWrites;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -14,6 +15,7 @@ import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import java.nio.file.Path;
@@ -29,10 +31,11 @@ import org.jspecify.annotations.Nullable;
  * The database of one supervisor.
  *
  * @param statements runs the statements about the list
+ * @param ofLeases runs those about the short leases
  * @param tables the names of the tables
  * @param place where they are
  * @param owner the key of the rows
- * @param lease a statement about the list may take a third of it, but 1 to 10 seconds
+ * @param lease a statement about the list or a short lease may take a third of it, but 1 to 10 seconds
  * @param toleranceMillis the outage tolerance
  * @param lockDirectory the folder for lock files
  * @param transactions gives the transactions of the application
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record JdbcClusterDatabase(
         Statements statements,
+        Statements ofLeases,
         Tables tables,
         TablePlace place,
         Owner owner,
@@ -59,8 +63,16 @@ public record JdbcClusterDatabase(
 
     @Override
     public GroupStore openGroup() {
-        int seconds = (int) Math.max(1, Math.min(MOST_SECONDS, lease.toSeconds() / 3));
-        return new JdbcGroupStore(statements, seconds, tables, owner);
+        return new JdbcGroupStore(statements, seconds(), tables, owner);
+    }
+
+    @Override
+    public LeaseStore openLeases() {
+        return new JdbcLeaseStore(ofLeases, seconds(), tables, owner);
+    }
+
+    private int seconds() {
+        return (int) Math.max(1, Math.min(MOST_SECONDS, lease.toSeconds() / 3));
     }
 
     @Override

@@ -23,12 +23,21 @@ public final class StoreDatabase implements AutoCloseable {
 
     private static final Logger LOGGER = LogText.logger(StoreDatabase.class);
 
+    /** The second one only asks whether the server still runs a statement that has had no answer. */
+    private static final int LEASE_CONNECTIONS = 2;
+
     private final DataSource dataSource;
     private final boolean onlyForStore;
     private final SupervisorProperties.Store settings;
     private @Nullable Parts parts;
 
-    private record Parts(Connector connector, StoreConnections connections, Statements statements, Found found) {}
+    private record Parts(
+            Connector connector,
+            StoreConnections connections,
+            Statements statements,
+            StoreConnections leaseConnections,
+            Statements ofLeases,
+            Found found) {}
 
     private record Found(Tables tables, @Nullable String schemaBefore) {}
 
@@ -40,6 +49,11 @@ public final class StoreDatabase implements AutoCloseable {
 
     public Statements statements() {
         return parts().statements();
+    }
+
+    /** Those of the short leases, which have a connection of their own unless it would be taken from a pool. */
+    public Statements statementsOfLeases() {
+        return parts().connector().logsIn() ? parts().ofLeases() : statements();
     }
 
     /** The names with their schemas. The first call must come after the migrations. */
@@ -72,7 +86,14 @@ public final class StoreDatabase implements AutoCloseable {
         String emptyText = dialect == Dialect.H2 && takesEmptyTextForNull() ? " " : "";
         warnOfSharedConnection();
         StoreConnections connections = new StoreConnections(connector, settings.maxConnections());
-        return new Parts(connector, connections, new Statements(connections, dialect, flush, emptyText), found);
+        StoreConnections ofLeases = new StoreConnections(connector, LEASE_CONNECTIONS);
+        return new Parts(
+                connector,
+                connections,
+                new Statements(connections, dialect, flush, emptyText),
+                ofLeases,
+                new Statements(ofLeases, dialect, flush, emptyText),
+                found);
     }
 
     private void warnOfSharedConnection() {
@@ -99,6 +120,7 @@ public final class StoreDatabase implements AutoCloseable {
     public synchronized void close() {
         if (parts != null) {
             parts.connections().close();
+            parts.leaseConnections().close();
         }
     }
 }

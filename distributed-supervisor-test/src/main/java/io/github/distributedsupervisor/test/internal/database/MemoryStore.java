@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.test.internal.database;
 
 import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
+import io.github.distributedsupervisor.internal.records.rows.MemoryLeases;
 import io.github.distributedsupervisor.internal.records.rows.MemoryList;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
@@ -29,6 +31,11 @@ record MemoryStore(
     @Override
     public GroupStore openGroup() {
         return new MemoryList(this);
+    }
+
+    @Override
+    public LeaseStore openLeases() {
+        return new MemoryLeases(this);
     }
 
     @Override

@@ -161,7 +161,8 @@ public final class Connector {
         return taken;
     }
 
-    boolean logsIn() {
+    /** Whether its connections are not those of a pool. */
+    public boolean logsIn() {
         return login != null;
     }
 

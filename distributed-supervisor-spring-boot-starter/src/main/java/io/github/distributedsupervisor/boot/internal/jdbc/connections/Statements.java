@@ -114,6 +114,14 @@ public final class Statements {
         return new Runner(purpose, purpose.seconds, false, false);
     }
 
+    /**
+     * For a statement about the cluster that comes several times a second. It is sent alone if its session has the settings for
+     * writes, so the server may go on with it for longer than this node waits.
+     */
+    public Runner frequent(int seconds) {
+        return new Runner(ConnectionPurpose.MEMBERSHIP, seconds, false, false, true);
+    }
+
     /** Writes a {@code StorableText}, whose refusal is not reported as a failure of the database. */
     public Runner tryingText() {
         return new Runner(ConnectionPurpose.BACKGROUND_WRITE, ConnectionPurpose.BACKGROUND_WRITE.seconds, true, true);
@@ -126,7 +134,21 @@ public final class Statements {
         private final boolean repeats;
         private final boolean triesText;
 
+        /** Whether the settings for writes will do. */
+        private final boolean usesSession;
+
         private Runner(ConnectionPurpose purpose, int seconds, boolean repeats, boolean triesText) {
+            this(
+                    purpose,
+                    seconds,
+                    repeats,
+                    triesText,
+                    purpose.isForChildren() && seconds == ConnectionPurpose.WRITE.seconds);
+        }
+
+        private Runner(
+                ConnectionPurpose purpose, int seconds, boolean repeats, boolean triesText, boolean usesSession) {
+            this.usesSession = usesSession;
             this.triesText = triesText;
             this.repeats = repeats;
             this.purpose = purpose;
@@ -257,8 +279,7 @@ public final class Statements {
             link.limitAnswers(seconds * 1_000 + MARGIN_MILLIS);
             String comment = canListStatements() ? commentOf(place) : "";
             boolean postgres = dialect == Dialect.POSTGRESQL;
-            boolean bringsSettings = postgres
-                    && !(link.isSetForWrites && purpose.isForChildren() && seconds == ConnectionPurpose.WRITE.seconds);
+            boolean bringsSettings = postgres && !(link.isSetForWrites && usesSession);
             String text = bringsSettings
                     ? PostgresSettings.begin(seconds) + comment + sql + "; " + comment + "COMMIT"
                     : comment + sql;

@@ -16,7 +16,7 @@ import java.util.List;
 /** The row of one supervisor in {@code supervisor_group}. */
 public final class JdbcGroupStore implements GroupStore {
 
-    private static final String VALUES = "term, beat, nodes, wait_millis, lease_millis, tolerance_millis";
+    static final String VALUES = "term, beat, nodes, wait_millis, lease_millis, tolerance_millis";
     private static final String SAME_CHANGE = Owner.WHERE + " AND term = ? AND nodes = ?";
 
     private final Statements statements;
@@ -40,12 +40,13 @@ public final class JdbcGroupStore implements GroupStore {
     @Override
     public Group read() {
         String sql = "SELECT " + VALUES + " FROM " + tables.group() + Owner.WHERE;
-        return runner.query(sql, (row, number) -> group(row), owner.key()).stream()
+        return runner.query(sql, (row, number) -> groupIn(row, statements), owner.key()).stream()
                 .findFirst()
                 .orElse(Group.NONE);
     }
 
-    private Group group(ResultSet row) throws SQLException {
+    /** Reads a row that begins with the {@link #VALUES}. */
+    static Group groupIn(ResultSet row, Statements statements) throws SQLException {
         String list = statements.textIn(row, 3);
         Group group = Group.of(row.getLong(1), row.getLong(2), list, row.getLong(4), row.getLong(5), row.getLong(6));
         if (!group.list().equals(list)) {

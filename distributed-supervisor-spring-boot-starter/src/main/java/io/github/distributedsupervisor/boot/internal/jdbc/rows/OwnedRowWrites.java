@@ -7,7 +7,6 @@ import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql.ArrayOf;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
-import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Row;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Take;
@@ -197,12 +196,17 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
         return take(take) ? Taken.WRITTEN : Taken.REFUSED;
     }
 
-    private Fence listed() {
-        return Fence.listing(tables, owner, node).and("POSITION(? IN g.nodes) = 1", Group.MARK);
+    private Fence fenceOf(Take take) {
+        Fence marked = Fence.marked(tables, owner);
+        if (take.term() == RowTable.UNLISTED) {
+            return marked;
+        }
+        Fence listed = marked.listing(node);
+        return take.term() == RowTable.ANY_TERM ? listed : listed.and("g.term = ?", take.term());
     }
 
     private boolean take(Take take) {
-        Fence fence = take.term() == RowTable.ANY_TERM ? listed() : listed().and("g.term = ?", take.term());
+        Fence fence = fenceOf(take);
         Version read = take.read();
         if (read != null) {
             if (hasArrays()) {
@@ -230,10 +234,10 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
     /** The statement returns the place of each row that it has written, and the negative place of each locked one. */
     private List<Taken> takeOnPostgres(List<Take> takes) {
         String asRead = "SELECT 1 FROM " + tables.child() + SAME_ROW + AS_READ;
-        Fence fence = listed();
-        String sql = "WITH a AS (SELECT * FROM " + BATCH + " WHERE (SELECT g.term" + fence.from()
-                + ") BETWEEN old_term AND COALESCE(NULLIF(old_term, " + RowTable.ANY_TERM + "), " + Long.MAX_VALUE
-                + ")),"
+        Fence fence = Fence.marked(tables, owner);
+        String sql = "WITH f AS (SELECT g.term, " + Fence.LISTS + " AS listed" + fence.from() + "),"
+                + " a AS (SELECT * FROM " + BATCH + " WHERE (SELECT old_term = " + RowTable.UNLISTED
+                + " OR (listed AND old_term IN (" + RowTable.ANY_TERM + ", term)) FROM f)),"
                 + " l AS (SELECT a.* FROM a, LATERAL (" + asRead + UNLESS_LOCKED + ") c),"
                 + " u AS (" + updateFrom("l") + AS_READ + " RETURNING place),"
                 + " i AS (" + insert("new_name, " + each("new_#") + " FROM a WHERE old_revision < 0 ORDER BY new_name")
@@ -241,8 +245,14 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
                 + " SELECT place FROM u UNION ALL SELECT place FROM a WHERE new_name IN (SELECT child_name FROM i)"
                 + " UNION ALL SELECT -place FROM a WHERE place NOT IN (SELECT place FROM l) AND EXISTS (" + asRead
                 + " OFFSET 0)";
-        Set<Integer> places =
-                places(sql, arraysOf(takes), fence.values(), ChildColumns.now(), owner.key(), ChildColumns.now());
+        Set<Integer> places = places(
+                sql,
+                Fence.wordOf(node),
+                fence.values(),
+                arraysOf(takes),
+                ChildColumns.now(),
+                owner.key(),
+                ChildColumns.now());
         return IntStream.rangeClosed(1, takes.size())
                 .mapToObj(place ->
                         places.contains(place) ? Taken.WRITTEN : places.contains(-place) ? Taken.LOCKED : Taken.REFUSED)
