@@ -45,6 +45,11 @@ public class Lease {
         return new Lease(otherLength, time, () -> true);
     }
 
+    /** Like {@link #another}, but it also ends with the Hazelcast member. */
+    public Lease shortened(Duration otherLength) {
+        return new Lease(otherLength, time, memberRuns);
+    }
+
     public Duration length() {
         return length;
     }

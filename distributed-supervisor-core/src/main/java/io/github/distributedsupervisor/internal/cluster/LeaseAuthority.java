@@ -20,9 +20,8 @@ public interface LeaseAuthority {
 
     boolean holds();
 
-    /** Whether entities and listeners may run too. They stop earlier in an outage of the database. */
-    default boolean holdsShort() {
-        return holds();
+    default ShortLeases shortLeases() {
+        return ShortLeases.NONE;
     }
 
     /** Whether the Hazelcast member of this node still runs. */

@@ -54,22 +54,19 @@ public final class LeaseKeeper {
 
     /** What the keeper needs from the children of this node. No method blocks. */
     public interface Children {
-        /** Stops them, because other nodes may run them. */
+        /** Stops those that need the lease of their node, because other nodes may run them. */
         void stop();
 
         /** Lets them run, again or for the first time. */
         void letRun();
 
-        /** Like {@link #stop}, for the entities and listeners alone. */
-        void stopShort();
-
-        /** Ends {@link #stopShort}, and lets those go on that have only waited. */
-        void letShortRun();
+        /** Those that a short lease holds. */
+        ShortLeases.Held held();
 
         /** Whether none is here. */
         boolean areGone();
 
-        /** The same, except for those that ignore their interruption. */
+        /** The same, except for those that ignore their interruption, or need only a short lease. */
         boolean areStopped();
 
         /** Starts a pass over the records. */

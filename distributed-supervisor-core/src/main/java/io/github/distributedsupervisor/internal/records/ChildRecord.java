@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param changeId identifies the last change, so that its author can find out whether it was applied
  * @param phase the state of the child's life cycle
  * @param host the id of the member that runs the child; null when there is none
- * @param target in phase RELEASED, the id of the member that should claim the child; with a host, null or its promise
+ * @param target in phase RELEASED, the id of the member that should claim the child; in phase PASSIVE, the short lease
+ *     that has wished for it; with a host, null or its promise
  * @param incarnation the number of the newest instance. It only grows, so that writes of older instances can be refused
  * @param startId the id of the request that created the child
  * @param established whether the child has ever run. If it has not, a failed start removes it
@@ -367,6 +368,19 @@ public record ChildRecord(
         long since = spec.notes().expireMillis() == 0 ? now : now - Math.min(idleMillis, spec.passivateMillis());
         return change(Phase.PASSIVE, null, null, since)
                 .with(incarnation, established, newState != null ? newState : state, historyOfLeaving(now));
+    }
+
+    /**
+     * This record of a sleeping entity that has left early for the callers of other processes. It has done no harm, although it may
+     * never get to run well.
+     *
+     * @param asker the short lease that is to take it; null for any
+     */
+    public ChildRecord yielded(@Nullable String asker) {
+        RestartHistory cleared = history.suspicion().trusted() ? history : history.suspected(PoisonSuspicion.NONE);
+        return phase != Phase.PASSIVE
+                ? this
+                : change(phase, null, asker, changedAt).with(incarnation, established, state, cleared);
     }
 
     /** Puts a child to sleep that keeps failing. Its next message, or the retry of a due run, starts it with all its restarts. */

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,14 +8,24 @@ import org.jspecify.annotations.Nullable;
  * in the place of the target, so any claim ends it, and a node that does not know it waits in full.
  *
  * @param lease the id of the lease; empty in the promises of 0.7.0, which only tell a time
- * @param holdMillis how long the child may still run after its host was last confirmed; 0 if its successor need not wait for that
+ * @param holdMillis how long a child that needs the lease of its node may still run after that was last confirmed. The list of nodes
+ *     cannot tell that, because a later list has only the leases of the nodes that are left
  */
-public record LeasePromise(String lease, long holdMillis) {
+public record LeasePromise(String lease, Kind kind, long holdMillis) {
 
     private static final String BEGINNING = "~lease-";
-
     private static final String TIME_ALONE = "~stops-in-";
     private static final String NO_TIME = "~fast-failover";
+
+    /** The children that a short lease holds. */
+    public enum Kind {
+        /** Needs no other lease. */
+        ENTITY,
+        /** Has {@code fastFailover}. It also needs the lease of its node, and its successor waits for either. */
+        WORKER,
+        /** Like a worker, but its successor also waits until its methods were interrupted. */
+        LISTENER
+    }
 
     /** Null unless the record has a host that has made such a promise. */
     public static @Nullable LeasePromise of(ChildRecord record) {
@@ -23,13 +34,14 @@ public record LeasePromise(String lease, long holdMillis) {
             return null;
         }
         if (target.startsWith(BEGINNING)) {
-            int end = target.lastIndexOf('-');
-            return new LeasePromise(target.substring(BEGINNING.length(), end), Long.parseLong(target.substring(end + 1)));
+            String[] parts = target.substring(BEGINNING.length()).split("-", -1);
+            return new LeasePromise(
+                    parts[0], Kind.valueOf(parts[1].toUpperCase(Locale.ROOT)), Long.parseLong(parts[2]));
         }
         if (target.startsWith(TIME_ALONE)) {
-            return new LeasePromise("", Long.parseLong(target.substring(TIME_ALONE.length())));
+            return new LeasePromise("", Kind.WORKER, Long.parseLong(target.substring(TIME_ALONE.length())));
         }
-        return target.equals(NO_TIME) ? new LeasePromise("", 0) : null;
+        return target.equals(NO_TIME) ? new LeasePromise("", Kind.WORKER, 0) : null;
     }
 
     /** The id of the short lease that holds the child; null if none does. */
@@ -38,9 +50,15 @@ public record LeasePromise(String lease, long holdMillis) {
         return promise == null || promise.lease.isEmpty() ? null : promise.lease;
     }
 
+    /** Whether a short lease is all that holds the child. */
+    public static boolean holdsAlone(ChildRecord record) {
+        LeasePromise promise = of(record);
+        return promise != null && promise.kind == Kind.ENTITY;
+    }
+
     /** Its text in a record. */
     public String text() {
-        return BEGINNING + lease + "-" + holdMillis;
+        return BEGINNING + lease + "-" + kind.name().toLowerCase(Locale.ROOT) + "-" + holdMillis;
     }
 
     /** The same change with the text of a promise, if it has a host and no other promise. */

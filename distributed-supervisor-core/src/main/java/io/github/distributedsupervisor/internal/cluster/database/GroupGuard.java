@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.Lease;
@@ -43,7 +44,8 @@ public class GroupGuard extends Authority {
     final GroupSetup setup;
     final Roles roles;
     final MapTrust trust = new MapTrust(this);
-    final ShortLease shortLease;
+    final KnownLeases leases;
+    final LastBeat lastBeat;
     /** Lasts for the outage tolerance from the last successful beat. */
     private final Lease beaten;
     /** The last announcement of each other member. */
@@ -83,8 +85,8 @@ public class GroupGuard extends Authority {
         this.changes = changes;
         this.roles = new Roles(this, time);
         this.beaten = lease.another(Duration.ofMillis(Math.min(setup.toleranceMillis(), Integer.MAX_VALUE)));
-        this.shortLease =
-                new ShortLease(lease, rules.shortToleranceMillis(lease.length().toMillis(), setup.toleranceMillis()));
+        this.lastBeat = new LastBeat(lease);
+        this.leases = new KnownLeases(this, lease);
     }
 
     @Override
@@ -94,13 +96,13 @@ public class GroupGuard extends Authority {
         return created;
     }
 
-    private GroupLeases leases() {
+    private GroupLeases policy() {
         return Objects.requireNonNull(policy);
     }
 
     /** Lets the keepers of the list and of the lease look at what this node has learned. */
     void changed() {
-        leases().changed();
+        policy().changed();
     }
 
     // ---- the row
@@ -118,7 +120,7 @@ public class GroupGuard extends Authority {
                 !beaten.isOver(),
                 lease().length().toMillis(),
                 setup.toleranceMillis(),
-                row.lists(setup.id()) ? shortLease.silenceMillis() : Group.FOREVER);
+                row.lists(setup.id()) ? lastBeat.silenceMillis() : Group.FOREVER);
     }
 
     /** Whether this node wants to be listed, is not, and runs no children. */
@@ -126,7 +128,7 @@ public class GroupGuard extends Authority {
         return wantsToBeListed
                 && !(needsPlainNames && row.hasTenants())
                 && !row.lists(setup.id())
-                && leases().childrenAreStopped();
+                && policy().childrenAreStopped();
     }
 
     /** Nodes that start together, and those of a merge, pass no check of their releases. Only one release gets places. */
@@ -223,12 +225,22 @@ public class GroupGuard extends Authority {
     /** @param sent a moment before the statement of a successful beat */
     void beaten(Lease.Moment sent) {
         beaten.renew(sent);
-        shortLease.beaten(sent, 0);
+        lastBeat.beaten(sent, 0);
     }
 
     @Override
-    public boolean holdsShort() {
-        return lease().holdsWith(shortLease.lease);
+    public ShortLeases shortLeases() {
+        return leases;
+    }
+
+    /** Whether a renewal of the short lease counts that has read this list. */
+    boolean mayHoldEntities(Group list) {
+        return rules.mayHoldEntities(list, setup.id()) && !(needsPlainNames && list.hasTenants());
+    }
+
+    /** Whether this node has been outside the list in a term that it has learned since this time. */
+    synchronized boolean wasOutsideSince(long millis) {
+        return outsideMillis >= millis;
     }
 
     @Override
@@ -446,7 +458,7 @@ public class GroupGuard extends Authority {
     /** Only a node that has been outside can lose what it has taken. */
     @Override
     public synchronized boolean mayBeOvertaken(long sinceMillis, Set<String> earlier, Set<String> members) {
-        return outsideMillis >= sinceMillis;
+        return wasOutsideSince(sinceMillis);
     }
 
     // ---- operators

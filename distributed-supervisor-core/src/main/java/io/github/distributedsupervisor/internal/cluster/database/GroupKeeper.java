@@ -46,7 +46,6 @@ final class GroupKeeper {
     private final CompletableFuture<Boolean> unlisted = new CompletableFuture<>();
 
     private Announced announced = new Announced(Group.NONE.term(), false, false);
-    private long heartbeats;
     private boolean busy;
     private boolean again;
 
@@ -278,9 +277,6 @@ final class GroupKeeper {
         } else if (needsNewTerm(self)
                 || guard.addsTenants(self.row(), self.row().nodes())) {
             propose(self, self.row().nodes());
-        } else if (++heartbeats % LeaseKeeper.ROUNDS_PER_LEASE == 0
-                && self.row().nodes().size() > 1) {
-            call(store::read, guard::counted); // the heartbeats of the others count too
         }
     }
 
@@ -332,8 +328,8 @@ final class GroupKeeper {
         if (earlyMillis == 0 && !next.hasTenants() && guard.addsTenants(old, nodes)) {
             next = next.withTenantsSince(context.time().epochMillis());
         }
-        return guard.rules.withRemainingWait(next, guard.longWaitMillis(), earlyMillis);
-    }
+        return guard.rules.withWaitForStandbys(
+                old, guard.rules.withRemainingWait(next, guard.longWaitMillis(), earlyMillis));}
 
     /** Finds out why a statement has changed nothing. */
     private void read(Standing self) {

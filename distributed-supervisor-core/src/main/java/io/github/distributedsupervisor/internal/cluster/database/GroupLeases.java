@@ -23,6 +23,7 @@ final class GroupLeases extends LeasePolicy {
 
     private final GroupGuard guard;
     private final GroupKeeper group;
+    private final ShortLeaseKeeper shortLease;
     private final LeaseKeeper.Children children;
     private long askedMillis = Long.MIN_VALUE / 2;
     private volatile long askedTerm = Group.NONE.term();
@@ -32,6 +33,8 @@ final class GroupLeases extends LeasePolicy {
         this.guard = guard;
         this.children = parts.children();
         this.group = new GroupKeeper(parts, guard);
+        this.shortLease = new ShortLeaseKeeper(context, guard, children.held(), children::reconcile, parts.thread());
+        guard.leases.connect(parts, shortLease);
     }
 
     boolean childrenAreStopped() {
@@ -42,13 +45,15 @@ final class GroupLeases extends LeasePolicy {
     void changed() {
         group.wake();
         if (askedTerm != guard.term()) {
+            if (!guard.leases.arePermitted()) {
+                shortLease.hurry();
+            }
             keeper.turnNow(); // to stop the children, or because a round of the old term may have failed
         }
     }
 
     @Override
     protected void renew(Lease.Moment asked) {
-        guard.shortLease.look(children);
         Standing self = guard.standing();
         askedTerm = self.row().term();
         if (!self.isListed()) {
@@ -57,7 +62,7 @@ final class GroupLeases extends LeasePolicy {
         askedMillis = lease.time().millis();
         List<Standing> answers = new ArrayList<>();
         Consumer<Standing> count = answer -> {
-            guard.shortLease.beaten(asked, guard.rules.silenceMillis(self, answer));
+            guard.lastBeat.beaten(asked, guard.rules.silenceMillis(self, answer));
             boolean agreed;
             synchronized (answers) {
                 answers.add(answer);
@@ -92,7 +97,6 @@ final class GroupLeases extends LeasePolicy {
 
     @Override
     protected void recovered() {
-        guard.shortLease.look(children);
         group.wake();
     }
 
@@ -104,11 +108,14 @@ final class GroupLeases extends LeasePolicy {
     @Override
     protected void moved() {
         group.moved();
+        shortLease.hurry();
+        children.held().yieldAfterMerge();
     }
 
     @Override
     protected CompletableFuture<?> start(boolean takesChildren, CompletableFuture<?> firstLease) {
         group.start(takesChildren);
+        shortLease.start();
         return whenSettled();
     }
 
@@ -127,11 +134,12 @@ final class GroupLeases extends LeasePolicy {
 
     @Override
     public CompletableFuture<?> retire(boolean closes) {
-        return group.retire(closes);
-    }
+        CompletableFuture<Boolean> unlisted = group.retire(closes);
+        return closes && children.areGone() ? CompletableFuture.allOf(unlisted, shortLease.withdraw()) : unlisted;}
 
     @Override
     protected void close() {
         group.close();
+        var unused = shortLease.withdraw();
     }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
+import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.Collection;
@@ -59,12 +60,46 @@ public class GroupRules {
         return answer.hasBeaten() || answer.toleranceMillis() == Group.FOREVER;
     }
 
+    /** Whether the row of a short lease may be deleted whose beat was seen to stand still for this time. */
+    public boolean mayEnd(LeaseRow row, long stillMillis) {
+        return stillMillis >= row.endMillis();
+    }
+
     /**
-     * For how long after the last beat of any listed node the entities and listeners of a node may begin something. It has
-     * stopped them half a lease later, so within a lease after a standby can have taken the list.
+     * Whether a process may host entities under this list. A node of 0.7.0 takes any host outside the list for dead, and can
+     * take an empty list at once.
      */
-    public long shortToleranceMillis(long leaseMillis, long toleranceMillis) {
-        return toleranceMillis == Group.FOREVER ? Group.FOREVER : LEASES_OF_SILENCE * leaseMillis + leaseMillis / 2;
+    public boolean mayHoldEntities(Group list, String self) {
+        return list.lists(self)
+                || (list.marked()
+                        && !list.nodes().isEmpty()
+                        && list.nodes().stream().allMatch(GroupSetup::knowsShortLeases));
+    }
+
+    /**
+     * Lets a node of 0.7.0 wait until the entities of standbys have stopped, if this list ends their right to run. The wait of an
+     * empty list is shorter than any other, which tells newer nodes that it is not meant for them.
+     */
+    public Group withWaitForStandbys(Group old, Group next) {
+        if (!mayHoldEntities(old, "") || mayHoldEntities(next, "")) {
+            return next;
+        }
+        return next.withWait(Math.max(next.waitMillis(), next.nodes().isEmpty() ? next.leaseMillis() : next.holdMillis()));
+    }
+
+    /**
+     * Whether a process must give up its short lease although its row is there. It may have missed a list with a node of 0.7.0,
+     * which does not delete a lease before it takes an entity.
+     *
+     * @param wasOutside whether it has been unlisted in a term that began after its last renewal
+     */
+    public boolean mayHaveMissedTakes(boolean lapsed, boolean wasOutside) {
+        return lapsed && wasOutside;
+    }
+
+    /** Whether the database has lost changes between two reads of the list. */
+    public boolean wentBack(Group earlier, Group later) {
+        return later.term() > earlier.term() ? later.isRewritten() : !later.continues(earlier);
     }
 
     /**
@@ -86,7 +121,8 @@ public class GroupRules {
      * @param holdMillis how long the child may run after that drop; {@link Group#FOREVER} for as long as the row says
      */
     public long waitMillis(Group row, long knownMillis, long holdMillis) {
-        return Math.max(0, Math.min(row.waitMillis(), holdMillis) - knownMillis);
+        boolean forOldNodes = row.nodes().isEmpty() && row.waitMillis() < row.holdMillis();
+        return forOldNodes ? 0 : Math.max(0, Math.min(row.waitMillis(), holdMillis) - knownMillis);
     }
 
     /** The nodes that may be added to this row. One that does not know the row may still run children. */

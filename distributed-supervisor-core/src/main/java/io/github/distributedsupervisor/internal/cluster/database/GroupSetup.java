@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
+import java.util.function.Supplier;
+import java.util.Set;
+import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.cluster.GroupRecords;
 import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.operations.NodeRole;
@@ -15,14 +18,33 @@ import java.util.function.Consumer;
 public record GroupSetup(
         String id,
         GroupStore store,
+        Leases leases,
         GroupRecords records,
-
         Successors successors,
         long toleranceMillis,
         Consumer<NodeRole> onRole) {
 
+    /** Ends the random part of the id of a node that has a short lease. */
+    public static final String WITH_SHORT_LEASE = "+@";
+
+    /**
+     * What the short lease needs.
+     *
+     * @param ids makes the id of a new one
+     * @param onSilence gets the addresses of members that have lost theirs, and do not answer; must not block
+     */
+    public record Leases(LeaseStore store, Supplier<String> ids, Consumer<Set<String>> onSilence) {}
+
     /** A random id. The address in it is only for people. */
     public static String newId(String address) {
-        return String.format("%016x@%s", new SecureRandom().nextLong(), address.replace(' ', '_'));
+        return newLeaseId() + WITH_SHORT_LEASE + address.replace(' ', '_');
+    }
+
+    public static String newLeaseId() {
+        return String.format("%016x", new SecureRandom().nextLong());
+    }
+
+    static boolean knowsShortLeases(String id) {
+        return id.contains(WITH_SHORT_LEASE);
     }
 }
