@@ -62,7 +62,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
     private final @Nullable StoredSpec template;
 
     /** Such a child has a row, and some of its answers wait for that. */
-    private final boolean fastFailover;
+    private final boolean hasRow;
 
     private ChildRecord record;
     private int restarts;
@@ -83,7 +83,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
         this.number = world.agenda().nextNumber();
         this.thread = world.threads().apply(() -> world.agenda().gotWork(this));
         this.record = first;
-        this.fastFailover = world.isShared() || ChildClass.of(type).fastFailover();
+        this.hasRow = world.isShared() || ChildClass.of(type).fastFailover();
         this.channel = new ProbedChannel(world, this, type);
         this.streams = ProbedStreams.of(world.codec(), thread, time);
         this.transactions = new MemoryTransactions(world.application().get(), this, world.messages());
@@ -163,12 +163,7 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
             host.stopReason = StopReason.PASSIVATED;
             planWake(update);
         }
-        return CompletableFuture.completedFuture(Outcome.of(true, record).stored(fastFailover));
-    }
-
-    @Override
-    public @Nullable String whyNoFastFailover() {
-        return null;
+        return CompletableFuture.completedFuture(Outcome.of(true, record).stored(hasRow));
     }
 
     @Override

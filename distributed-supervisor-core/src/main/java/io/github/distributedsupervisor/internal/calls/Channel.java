@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import java.util.ArrayDeque;
@@ -37,7 +38,13 @@ final class Channel {
     /** A message that was not refused within this time is in the mailbox. */
     private static final long REFUSAL_NANOS = 1_000_000_000L;
 
+    /** After this time without a reply, the node is pinged. */
+    private static final long SLOW_NANOS = 250_000_000L;
+
+    private static final Reply.Lost GONE = new Reply.Lost("its node does not answer");
+
     private final String name;
+    private final boolean mayBeLeased;
     private final Channels channels;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
@@ -46,6 +53,7 @@ final class Channel {
 
     private final SharedSpace.Part space;
     private final List<Pending> refused = new ArrayList<>();
+    private @Nullable LeftMessages left;
     private volatile @Nullable String route;
     private @Nullable String hint;
     private Whereabouts.Found delay = Whereabouts.Found.ON_ITS_WAY;
@@ -54,6 +62,9 @@ final class Channel {
 
     /** Whether the search may start a child. The oldest message decides. */
     private boolean creating;
+
+    /** Whether the search is for more than notifications. */
+    private boolean called;
 
     /** The tenant of that message. */
     private @Nullable OwnerNote creator;
@@ -67,6 +78,13 @@ final class Channel {
     /** How many of the waiting messages have arrived since the search began. It may not have seen their child. */
     private int arrived;
 
+    /** The line whose answer to a ping the next message waits for. */
+    private ShortLeases.@Nullable Line pinging;
+
+    /** The line whose answer has just come. */
+    private ShortLeases.@Nullable Line pinged;
+
+    private long arrivals;
     private boolean flushing;
     private boolean full;
     private boolean retired;
@@ -90,6 +108,7 @@ final class Channel {
 
     Channel(String name, Channels channels) {
         this.name = name;
+        this.mayBeLeased = channels.whereabouts.mayBeLeased(name);
         this.storedName = name;
         this.channels = channels;
         this.reachedNanos = channels.time.nanos();
@@ -107,7 +126,7 @@ final class Channel {
             if (retired) {
                 return false;
             }
-            if (waiting.size() + underWay.size() + refused.size()
+            if (waiting.size() + underWay.size() + refused.size() + (left == null ? 0 : left.size())
                     >= channels.capacity().perChild()) {
                 throw ChannelFailures.tooMany(name, channels.capacity().perChild());
             }
@@ -127,6 +146,7 @@ final class Channel {
                 pending.queuedNanos = channels.time.nanos();
             }
             channels.requests.countWaiting(pending, 1);
+            pending.arrival = ++arrivals;
             waiting.add(pending);
             arrived++;
             flush();
@@ -160,8 +180,10 @@ final class Channel {
         flushing = true;
         try {
             while (settle() && !waiting.isEmpty() && underWay.size() < WINDOW && !searching) {
-                if (findRoute()) {
-                    if (isHeldBack(waiting.element())) {
+                if (left != null && left.keeps(waiting.element())) {
+                    waiting.remove();
+                } else if (findRoute()) {
+                    if (isHeldBack(waiting.element()) || awaitsPing(waiting.element())) {
                         return; // until the next reply or check of the deadlines
                     }
                     transmit(waiting.remove());
@@ -188,6 +210,7 @@ final class Channel {
             waiting.addFirst(refused.get(i));
         }
         refused.clear();
+        releaseLeft();
         recovering = false;
         session = channels.nextSession();
         nextSequence = 0;
@@ -198,6 +221,96 @@ final class Channel {
     private boolean isHeldBack(Pending next) {
         return channels.requests.holdsBack(
                 next, name, !underWay.isEmpty(), Objects.requireNonNull(route), channels.whereabouts);
+    }
+
+    // ---- a node that may have lost the child
+
+    private ShortLeases.@Nullable Line line() {
+        String node = route;
+        return mayBeLeased && node != null ? channels.whereabouts.lineTo(node) : null;
+    }
+
+    /** A message to a node that has just failed could never go to its successor, so that node first shows that it answers. */
+    private boolean awaitsPing(Pending next) {
+        ShortLeases.Line line = line();
+        if (line == null
+                || line.equals(pinged)
+                || (next.isHarmlessTwice() ? !line.isSilent() : line.hasJustAnswered())) {
+            return false;
+        }
+        if (!line.equals(pinging)) {
+            pinging = line;
+            // this thread may hold the lock of another channel
+            Thread sender = Thread.currentThread();
+            line.ping(() -> channels.later(sender.equals(Thread.currentThread()) ? 1 : 0, () -> afterPing(line)));
+        }
+        return true;
+    }
+
+    private void afterPing(ShortLeases.Line line) {
+        lock.lock();
+        try {
+            pinging = null;
+            if (line.isAnswered()) { // otherwise the next check of the deadlines goes on
+                pinged = line;
+                flush();
+            }
+        } finally {
+            pinged = null;
+            lock.unlock();
+        }
+    }
+
+    /** Goes on without the node of the route if the child can be had elsewhere, and passes on the notifications that it has. */
+    private void leaveIfGone(long nowNanos, List<Pending> notifications) {
+        ShortLeases.Line line = line();
+        Pending oldest = underWay.peek();
+        if (line == null || (oldest == null && waiting.isEmpty())) {
+            return;
+        }
+        if (pinging != null
+                || (oldest != null && nowNanos - oldest.sentNanos > SLOW_NANOS && !line.hasJustAnswered())) {
+            line.ping();
+        }
+        if (!line.isGone()) {
+            return;
+        }
+        for (Pending pending = underWay.poll(); pending != null; pending = underWay.poll()) {
+            if (!pending.isHarmlessTwice()) {
+                left = left == null ? new LeftMessages() : left;
+                left.add(pending);
+                continue;
+            }
+            channels.requests.countSent(pending, -1);
+            pending.number = 0; // a late reply must not be taken for that to its next attempt
+            if (prepareRepetition(pending, GONE)) {
+                pending.delivered = false;
+                refused.add(pending);
+            } else {
+                notifications.add(pending);
+            }
+        }
+        recovering = true;
+    }
+
+    /** Returns whether a message whose answer is lost is a call that takes effect once. */
+    private boolean prepareRepetition(Pending pending, Reply.Lost lost) {
+        if (pending.repeatable == null) {
+            return false;
+        }
+        pending.repeatable.loss = lost.cause();
+        reached = true; // the casts behind it must not expire while it is retried
+        pending.looksForReceiptFirst();
+        return true;
+    }
+
+    /** Lets the messages go on that have waited behind those at a former host. */
+    private void releaseLeft() {
+        LeftMessages messages = left;
+        if (messages != null) {
+            messages.takeFree().forEach(waiting::addFirst);
+            left = messages.size() == 0 ? null : messages;
+        }
     }
 
     boolean hasRoute() {
@@ -221,6 +334,7 @@ final class Channel {
         searching = true;
         creating = waiting.element().creates;
         creator = waiting.element().owner;
+        called = waiting.stream().anyMatch(pending -> !pending.isNotification());
         arrived = 0;
         String hinted = hint;
         hint = null;
@@ -234,7 +348,7 @@ final class Channel {
 
     private CompletableFuture<Whereabouts.Found> find() {
         try {
-            return channels.whereabouts.find(name, creator, creating);
+            return channels.whereabouts.find(name, creator, creating, called);
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(
                     e); // too much load, or the node is shutting down: treat this like any failed search
@@ -296,14 +410,21 @@ final class Channel {
             return;
         }
         pending.sequence = nextSequence++;
-        pending.number = ++sent;
+        long number = ++sent;
+        pending.number = number;
         pending.delivered = true;
         underWay.add(pending);
         channels.requests.countSent(pending, 1);
         pending.sentNanos = channels.time.nanos();
         Envelope envelope = pending.envelope(storedName, channels.self.get(), session);
         try {
-            channels.wire.transmit(Objects.requireNonNull(route), envelope, reply -> replied(pending, reply));
+            ShortLeases.Line line = line();
+            channels.wire.transmit(Objects.requireNonNull(route), envelope, reply -> {
+                if (line != null && !(reply instanceof Reply.Lost || reply instanceof Reply.Refused)) {
+                    line.heard();
+                }
+                replied(pending, number, reply);
+            });
         } catch (RuntimeException e) {
             // this message cannot be sent, which leaves a gap in the sequence, so a new session is needed
             endTransmission(pending);
@@ -323,40 +444,28 @@ final class Channel {
         return wasUnderWay;
     }
 
-    private void replied(Pending pending, Reply reply) {
+    private void replied(Pending pending, long number, Reply reply) {
         boolean known = false;
         boolean toBeRepeated = false;
         boolean late = reply instanceof Reply.Refused refusal && refusal.reason() == Reply.Reason.LATE;
         lock.lock();
         try {
-            known = endTransmission(pending);
-            boolean first = !recovering;
-            if (late) {
-                full = false; // the child has not taken it, and earlier messages may still wait
-            } else if (reply instanceof Reply.Refused refusal) {
-                recovering = true;
-                toBeRepeated = known;
-                learnFrom(refusal, first);
-            } else if (reply instanceof Reply.Lost lost) {
-                recovering = true;
-                pauseLonger();
-                if (pending.repeatable != null) {
-                    pending.repeatable.loss = lost.cause();
-                    reached = true; // the casts behind it must not expire while it is retried
-                    pending.looksForReceiptFirst();
-                    toBeRepeated = known;
+            if (left != null && left.remove(pending)) {
+                known = true;
+                toBeRepeated = reply instanceof Reply.Refused && !late;
+                channels.requests.countSent(pending, -1);
+                if (toBeRepeated) {
+                    pending.delivered = false;
+                    left.refused(pending);
                 }
-            } else {
-                pauseMillis = 0;
-                full = false;
-                reached = true;
-                if (!(reply instanceof Reply.Invalid || reply instanceof Reply.TooLarge)) {
-                    taken = Math.max(taken, pending.number);
+                releaseLeft();
+            } else if (number == pending.number) {
+                known = endTransmission(pending);
+                toBeRepeated = learnFrom(pending, reply, late) && known;
+                if (toBeRepeated) {
+                    pending.delivered = false;
+                    refused.add(pending);
                 }
-            }
-            if (toBeRepeated) {
-                pending.delivered = false;
-                refused.add(pending);
             }
             flush();
         } finally {
@@ -369,6 +478,32 @@ final class Channel {
                 finish(pending, reply, null);
             }
         }
+    }
+
+    /** Returns whether the message is to be sent again. */
+    private boolean learnFrom(Pending pending, Reply reply, boolean late) {
+        boolean first = !recovering;
+        if (late) {
+            full = false; // the child has not taken it, and earlier messages may still wait
+            return false;
+        }
+        if (reply instanceof Reply.Refused refusal) {
+            recovering = true;
+            learnFrom(refusal, first);
+            return true;
+        }
+        if (reply instanceof Reply.Lost lost) {
+            recovering = true;
+            pauseLonger();
+            return prepareRepetition(pending, lost);
+        }
+        pauseMillis = 0;
+        full = false;
+        reached = true;
+        if (!(reply instanceof Reply.Invalid || reply instanceof Reply.TooLarge)) {
+            taken = Math.max(taken, pending.number);
+        }
+        return false;
     }
 
     private void learnFrom(Reply.Refused refusal, boolean first) {
@@ -399,6 +534,7 @@ final class Channel {
     /** Fails all messages whose deadline has passed. Returns false when no message is left that must be checked again. */
     boolean expire(long nowNanos) {
         List<Pending> expired = new ArrayList<>();
+        List<Pending> notifications = new ArrayList<>(0);
         lock.lock();
         try {
             usedNanos = nowNanos; // a tick follows each message, so sending needs no clock for this
@@ -414,15 +550,23 @@ final class Channel {
             Pending.takeExpired(waiting.iterator(), nowNanos, unreachable, expired);
             Pending.takeExpired(refused.iterator(), nowNanos, unreachable, expired);
             Pending.takeExpired(underWay.iterator(), nowNanos, false, expired);
+            if (left != null) {
+                left.takeExpired(nowNanos, expired);
+                releaseLeft();
+            }
             expired.stream().filter(each -> each.delivered).forEach(each -> channels.requests.countSent(each, -1));
-            if (!expired.isEmpty() || (!waiting.isEmpty() && waiting.element().isRefusableRequest())) {
+            leaveIfGone(nowNanos, notifications);
+            if (!expired.isEmpty()
+                    || mayBeLeased
+                    || (!waiting.isEmpty() && waiting.element().isRefusableRequest())) {
                 flush();
             }
-            watched = !waiting.isEmpty() || !underWay.isEmpty() || !refused.isEmpty();
+            watched = !waiting.isEmpty() || !underWay.isEmpty() || !refused.isEmpty() || left != null;
             return watched;
         } finally {
             lock.unlock();
             finishLate(expired); // always, because they have been removed from all lists
+            notifications.forEach(each -> finish(each, GONE, null));
         }
     }
 
@@ -525,6 +669,10 @@ final class Channel {
             ended.addAll(waiting);
             ended.addAll(refused);
             ended.addAll(underWay);
+            if (left != null) {
+                left.all().forEach(ended::add);
+                left = null;
+            }
             waiting.clear();
             refused.clear();
             underWay.clear();

@@ -369,7 +369,7 @@ public final class Messenger {
         try {
             CurrentChild.requireNoTransaction(name, !pending.callers.isEmpty());
             transactions.check(name, pending.kind, api, pending.payload::signature);
-            channels.whereabouts.requireAccess();
+            channels.whereabouts.requireAccess(name);
             if (ApplicationThread.isCurrent()) {
                 channels.whereabouts.countTraffic();
             }

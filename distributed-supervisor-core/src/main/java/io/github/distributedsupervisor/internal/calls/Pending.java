@@ -20,6 +20,9 @@ final class Pending {
 
     private static final long NEVER_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
+    /** Stands for the library, whose notifications have no order, and do no harm twice. */
+    static final long NO_THREAD = -1;
+
     final Envelope.Kind kind;
     final Payload payload;
     final List<String> callers;
@@ -35,6 +38,13 @@ final class Pending {
     long sequence;
     /** Its number among all that the channel has sent, in any session. Guarded by the channel's lock. */
     long number;
+    /** Its number among all that the channel has accepted. Guarded by the channel's lock. */
+    long arrival;
+
+    /** The id of the thread that has sent it. Set before it is sent. */
+    @SuppressWarnings("deprecation") // its successor needs Java 19
+    long thread = Thread.currentThread().getId();
+
     /** When it was last sent. Guarded by the channel's lock. */
     long sentNanos;
     /** When it began to wait, if it is the call of a request or {@link #queued}. Guarded by the channel's lock. */
@@ -107,6 +117,15 @@ final class Pending {
      */
     boolean isRefusable() {
         return blocks != Blocks.NOBODY && callers.isEmpty() && (repeatable == null || repeatable.loss == null);
+    }
+
+    boolean isNotification() {
+        return thread == NO_THREAD;
+    }
+
+    /** Whether it may be sent again although it may have run. */
+    boolean isHarmlessTwice() {
+        return repeatable != null || isNotification();
     }
 
     boolean isRefusableRequest() {

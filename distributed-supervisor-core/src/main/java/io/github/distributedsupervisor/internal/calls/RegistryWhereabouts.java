@@ -7,11 +7,13 @@ import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.placement.decisions.LeaseHolder;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.FastFailover;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
@@ -36,6 +38,11 @@ public final class RegistryWhereabouts implements Whereabouts {
     /** A search that never ends would hold up all later messages to that name. After this time, it begins again. */
     private static final long CONFIRMATION_MILLIS = 10_000;
 
+    /** After this time, a search pings the other members, and then looks regularly whether one is silent. */
+    private static final long SLOW_MILLIS = 250;
+
+    private static final long LOOK_MILLIS = 50;
+
     private static final String MAY_STILL_RUN =
             "a lost node may still run it, until cluster.outage-tolerance is over or an operator accepts the loss (acceptLostNodes)";
 
@@ -46,9 +53,25 @@ public final class RegistryWhereabouts implements Whereabouts {
     private final BooleanSupplier cutOff;
     private final Supplier<CompletableFuture<@Nullable Void>> leaseRound;
     private final BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake;
+    private final DirectWake direct;
+    private final ShortLeases leases;
     private final Timer timer;
     private final Tenants tenants;
     private final Executor blocking;
+
+    /** See {@code DirectPath#wake}. */
+    public interface DirectWake {
+        CompletableFuture<NodeReply> wake(String name, @Nullable StoredSpec creates, boolean called);
+    }
+
+    /**
+     * One search.
+     *
+     * @param creates the child to start if there is none
+     * @param called see {@link Whereabouts#find(String, OwnerNote, boolean, boolean)}
+     * @param result is complete early if the search was given up. It must then start no child any more
+     */
+    private record Wanted(String name, @Nullable StoredSpec creates, boolean called, CompletableFuture<Found> result) {}
 
     public RegistryWhereabouts(
             NodeDirectory directory,
@@ -58,6 +81,8 @@ public final class RegistryWhereabouts implements Whereabouts {
             BooleanSupplier cutOff,
             Supplier<CompletableFuture<@Nullable Void>> leaseRound,
             BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake,
+            DirectWake direct,
+            ShortLeases leases,
             Timer timer,
             Tenants tenants,
             Executor blocking) {
@@ -70,6 +95,8 @@ public final class RegistryWhereabouts implements Whereabouts {
         this.cutOff = cutOff;
         this.leaseRound = leaseRound;
         this.wake = wake;
+        this.direct = direct;
+        this.leases = leases;
         this.timer = timer;
     }
 
@@ -79,8 +106,28 @@ public final class RegistryWhereabouts implements Whereabouts {
     }
 
     @Override
-    public void requireAccess() {
-        directory.requireAccess();
+    public void requireAccess(String name) {
+        if (directory.isStopped() || !leases.arePermitted() || !mayBeLeased(name)) {
+            directory.requireAccess();
+        }
+    }
+
+    @Override
+    public boolean mayBeLeased(String name) {
+        int colon = name.indexOf(':');
+        if (colon < 0 || !leases.exist()) {
+            return false;
+        }
+        String type = name.substring(0, colon);
+        LeasePromise.Kind kind = host.leasedAs(type);
+        return types.knows(type)
+                ? kind == LeasePromise.Kind.ENTITY || kind == LeasePromise.Kind.LISTENER
+                : directory.others().stream().anyMatch(node -> node.hasType(type));
+    }
+
+    @Override
+    public ShortLeases.@Nullable Line lineTo(String node) {
+        return leases.lineTo(node);
     }
 
     @Override
@@ -110,25 +157,30 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     @Override
     public CompletableFuture<Found> find(String name) {
-        return find(name, null, true);
+        return find(name, null, true, true);
     }
 
     @Override
-    public CompletableFuture<Found> find(String name, @Nullable OwnerNote owner, boolean creates) {
+    public CompletableFuture<Found> find(String name, @Nullable OwnerNote owner, boolean creates, boolean called) {
         return tenants.upgrade.concerns(name)
                 ? CompletableFuture.completedFuture(name)
-                        .thenComposeAsync(same -> findDuringUpgrade(name, owner, creates), blocking)
-                : findUnder(name, owner, creates);
+                        .thenComposeAsync(same -> findDuringUpgrade(name, owner, creates, called), blocking)
+                : findUnder(name, owner, creates, called);
     }
 
-    private CompletableFuture<Found> findUnder(String name, @Nullable OwnerNote owner, boolean creates) {
+    private CompletableFuture<Found> findUnder(
+            String name, @Nullable OwnerNote owner, boolean creates, boolean called) {
         StoredSpec template = creates ? types.onDemand(name) : null;
-        return search(name, template == null || owner == null ? template : template.ownedBy(owner.textFor(name)))
+        return search(
+                        name,
+                        template == null || owner == null ? template : template.ownedBy(owner.textFor(name)),
+                        called)
                 .thenApplyAsync(found -> found.storedAs(name), Runnable::run);
     }
 
     /** Finds an entity that may still have its plain name. Blocks. */
-    private CompletableFuture<Found> findDuringUpgrade(String name, @Nullable OwnerNote owner, boolean creates) {
+    private CompletableFuture<Found> findDuringUpgrade(
+            String name, @Nullable OwnerNote owner, boolean creates, boolean called) {
         TenantUpgrade upgrade = tenants.upgrade;
         String stored;
         try {
@@ -139,7 +191,7 @@ public final class RegistryWhereabouts implements Whereabouts {
         if (stored == null) {
             return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
         }
-        return findUnder(stored, owner, creates && (owner != null || stored.equals(name)))
+        return findUnder(stored, owner, creates && (owner != null || stored.equals(name)), called)
                 .thenComposeAsync(
                         found -> {
                             if (found.exists() || owner == null) {
@@ -158,29 +210,95 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     /** A call may have ended its entity under the plain name, and lost its answer. */
     private CompletableFuture<Found> findEnded(String plain) {
-        return records.read(plain)
+        return read(plain)
                 .thenComposeAsync(record -> ended(record == null || record.live() ? null : record), Runnable::run);
     }
 
     @Override
     public CompletableFuture<Found> findExisting(String name) {
-        return find(name, null, false);
+        return find(name, null, false, true);
     }
 
-    /** @param creates the child to start if there is none */
-    private CompletableFuture<Found> search(String name, @Nullable StoredSpec creates) {
+    private CompletableFuture<Found> search(String name, @Nullable StoredSpec creates, boolean called) {
         if (isHere(name)) {
             return CompletableFuture.completedFuture(Found.at(directory.self()));
         }
+        Wanted wanted = new Wanted(name, creates, called, new CompletableFuture<>());
+        if (!mayBeLeased(name)) {
+            return searchInMap(wanted);
+        }
+        ShortLeases.Situation situation = leases.situation();
+        var unused = (situation.direct() ? searchDirectly(wanted) : searchInMap(wanted))
+                .whenCompleteAsync(
+                        (found, failure) -> wanted.result().complete(found == null ? Found.ON_ITS_WAY : found),
+                        Runnable::run);
+        watch(wanted.result(), situation, SLOW_MILLIS);
+        return wanted.result();
+    }
+
+    /** Gives a search up when a node has fallen silent since it began, because it may wait for that node. */
+    private void watch(CompletableFuture<Found> search, ShortLeases.Situation began, long millis) {
+        timer.unlessDone(search, millis, () -> {
+            leases.pingAll();
+            if (leases.situation().isWorseThan(began)) {
+                search.complete(Found.ON_ITS_WAY);
+            } else {
+                watch(search, began, LOOK_MILLIS);
+            }
+        });
+    }
+
+    private CompletableFuture<Found> searchInMap(Wanted wanted) {
         boolean wasCutOff = cutOff.getAsBoolean();
-        return records.hint(name)
+        return records.hint(wanted.name())
                 .thenComposeAsync(
-                        record -> record == null && (wasCutOff || cutOff.getAsBoolean())
+                        record -> {
+                            if (record == null && (wasCutOff || cutOff.getAsBoolean())) {
                                 // this node has lost contact with the others, so the record may exist there; the
                                 // channel searches again later
-                                ? CompletableFuture.completedFuture(whileCutOff())
-                                : interpret(name, record, creates),
+                                return CompletableFuture.completedFuture(whileCutOff());
+                            }
+                            return record != null
+                                            && hasNoMemberAsHolder(record)
+                                            && !wanted.result().isDone()
+                                    ? searchDirectly(wanted)
+                                    : interpret(wanted, record);
+                        },
                         Runnable::run);
+    }
+
+    private boolean hasNoMemberAsHolder(ChildRecord record) {
+        String lease = LeasePromise.leaseOf(record);
+        return lease != null
+                && leases.arePermitted()
+                && mayBeLeased(record.name())
+                && (!directory.isMember(Objects.requireNonNull(record.host()))
+                        || leases.holderOf(lease).state() == LeaseHolder.State.ENDED);
+    }
+
+    private CompletableFuture<Found> searchDirectly(Wanted wanted) {
+        String name = wanted.name();
+        return direct.wake(name, wanted.creates(), wanted.called())
+                .thenComposeAsync(
+                        reply -> switch (reply.status()) {
+                            case RETRY -> CompletableFuture.completedFuture(Found.ON_ITS_WAY);
+                            case DECLINED -> afterDeclined(wanted, reply);
+                            default -> interpret(name, reply);
+                        },
+                        Runnable::run);
+    }
+
+    /** A new child can decline its start too. */
+    private CompletableFuture<Found> afterDeclined(Wanted wanted, NodeReply reply) {
+        if (!NodeReply.UP_TO_COORDINATOR.equals(reply.text())) {
+            return interpret(wanted.name(), reply);
+        }
+        return (leases.holds() ? records.readRow(wanted.name()) : records.hint(wanted.name()))
+                .thenComposeAsync(record -> interpret(wanted, record), Runnable::run);
+    }
+
+    private CompletableFuture<@Nullable ChildRecord> read(String name) {
+        return mayBeLeased(name) && leases.situation().direct() ? records.readRow(name) : records.read(name);
     }
 
     private Found whileCutOff() {
@@ -188,8 +306,9 @@ public final class RegistryWhereabouts implements Whereabouts {
         return shortage == null ? Found.ON_ITS_WAY : Found.delayed(shortage);
     }
 
-    private CompletableFuture<Found> interpret(
-            String name, @Nullable ChildRecord record, @Nullable StoredSpec creates) {
+    private CompletableFuture<Found> interpret(Wanted wanted, @Nullable ChildRecord record) {
+        String name = wanted.name();
+        StoredSpec creates = wanted.creates();
         StoredSpec spec = record != null && record.live() ? record.spec() : creates;
         if (spec != null && directory.isStopped() && !isTypeKnown(spec.type())) {
             return CompletableFuture.completedFuture(Found.refused("has executed nothing: " + NodeDirectory.STOPPED));
@@ -201,28 +320,28 @@ public final class RegistryWhereabouts implements Whereabouts {
             if (shortage != null) {
                 return CompletableFuture.completedFuture(Found.delayed(shortage));
             }
-            return search != Search.NOWHERE || creates != null ? wake(name, creates) : ended(record);
+            return search != Search.NOWHERE || creates != null ? wake(wanted, creates) : ended(record);
         }
         if (record.phase() == Phase.PASSIVE) {
-            return wake(name, creates);
+            return wake(wanted, creates);
         }
         if (record.phase() == Phase.RELEASED && record.spec().notes().suspended()) {
-            return findSuspended(record);
+            return findSuspended(wanted, record);
         }
         Found found = locate(record);
         // the coordinator puts the child first, and answers when it runs
         return found.equals(Found.ON_ITS_WAY) && directory.view().needsClaim(record)
-                ? wake(name, creates)
+                ? wake(wanted, creates)
                 : CompletableFuture.completedFuture(found);
     }
 
-    private CompletableFuture<Found> findSuspended(ChildRecord record) {
+    private CompletableFuture<Found> findSuspended(Wanted wanted, ChildRecord record) {
         String name = record.name();
         if (types.declares(name)) {
             return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
         }
         return types.startsOnDemand(name) && name.startsWith(record.spec().type() + ":")
-                ? wake(name, types.onDemand(name))
+                ? wake(wanted, types.onDemand(name))
                 : CompletableFuture.completedFuture(
                         Found.refused(
                                 "was stopped, because it is no longer declared. Its state is kept. Declare it again, or call supervisor.update(spec) to run it without a declaration"));
@@ -240,9 +359,12 @@ public final class RegistryWhereabouts implements Whereabouts {
         }
         String node = record.host();
         boolean there = node != null && record.phase() != Phase.STOPPING && directory.isMember(node);
-        boolean takenAtOnce = FastFailover.isPromised(record) && records.searchWithoutHint(true) == Search.AT_ONCE;
+        boolean takenAtOnce = LeasePromise.leaseOf(record) != null && records.searchWithoutHint(true) == Search.AT_ONCE;
         String shortage = takenAtOnce || (there && !directory.self().equals(node)) ? null : directory.shortage();
-        long wait = node != null && !directory.isMember(node) ? records.waitMillis(record) : 0;
+        // the coordinator asks the holder of an entity for it
+        long wait = node != null && !directory.isMember(node) && !LeasePromise.holdsAlone(record)
+                ? records.waitMillis(record)
+                : 0;
         if (shortage != null || wait > 0) {
             return Found.delayedFor(wait, Objects.requireNonNullElse(shortage, MAY_STILL_RUN));
         }
@@ -268,8 +390,13 @@ public final class RegistryWhereabouts implements Whereabouts {
                 + " @SupervisedChild(\"" + type + "\"), or terminate the child";
     }
 
-    private CompletableFuture<Found> wake(String name, @Nullable StoredSpec creates) {
-        return wake.apply(name, creates).thenComposeAsync(reply -> interpret(name, reply), Runnable::run);
+    private CompletableFuture<Found> wake(Wanted wanted, @Nullable StoredSpec creates) {
+        if (wanted.result().isDone()) {
+            return wanted.result();
+        }
+        CompletableFuture<NodeReply> asked = wake.apply(wanted.name(), creates);
+        var unused = wanted.result().thenRunAsync(() -> asked.complete(NodeReply.runsOn(null)), Runnable::run);
+        return asked.thenComposeAsync(reply -> interpret(wanted.name(), reply), Runnable::run);
     }
 
     private CompletableFuture<Found> interpret(String name, NodeReply reply) {
@@ -285,7 +412,7 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     /** A tombstone has the answers to repeated calls. It may be only in its row, or may have just been restored. */
     private CompletableFuture<Found> findRemains(String name) {
-        return records.read(name)
+        return read(name)
                 .thenComposeAsync(
                         record -> record != null && record.live()
                                 ? CompletableFuture.completedFuture(Found.ON_ITS_WAY)
@@ -308,7 +435,7 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     /** Reads again, because the confirmation may have come only after a merge, which has replaced the tombstone. */
     private CompletableFuture<Found> remainsOf(ChildRecord tombstone) {
-        return records.read(tombstone.name())
+        return read(tombstone.name())
                 .thenApplyAsync(
                         now -> now != null && !now.live() && now.startId().equals(tombstone.startId())
                                 ? Found.ended(now.state())

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,18 @@ interface Whereabouts {
     /** Whether this node has a mailbox for the child now. */
     boolean isHere(String name);
 
-    /** Throws an exception when this node cannot know where children are. */
-    default void requireAccess() {}
+    /** Throws an exception when this node cannot know where the child is. */
+    default void requireAccess(String name) {}
+
+    /** Whether a short lease may hold the child, so that it can be had without its host. */
+    default boolean mayBeLeased(String name) {
+        return false;
+    }
+
+    /** See {@link ShortLeases#lineTo}. */
+    default ShortLeases.@Nullable Line lineTo(String node) {
+        return null;
+    }
 
     /** Counts a message that the application itself sends. */
     default void countTraffic() {}
@@ -46,8 +57,9 @@ interface Whereabouts {
      *
      * @param owner null unless a caller means the entity of its tenant
      * @param creates whether it may create a child of an on-demand type
+     * @param called false if only notifications of the library wait, which take no entity from its holder
      */
-    default CompletableFuture<Found> find(String name, @Nullable OwnerNote owner, boolean creates) {
+    default CompletableFuture<Found> find(String name, @Nullable OwnerNote owner, boolean creates, boolean called) {
         return creates ? find(name) : findExisting(name);
     }
 

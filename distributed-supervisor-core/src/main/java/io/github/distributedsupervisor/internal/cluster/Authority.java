@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.cluster;
 
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.Electorate;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +60,20 @@ public abstract class Authority implements LeaseAuthority, TakeoverAuthority, Au
     @Override
     public boolean holds() {
         return lease.holds();
+    }
+
+    /** Tells whether a turn of this child may begin. A short lease that has replaced the one in its record does not count. */
+    public BooleanSupplier permitOf(ChildRecord record) {
+        String id = LeasePromise.leaseOf(record);
+        ShortLeases.Own own = shortLeases().own();
+        if (id == null) {
+            return this::holds;
+        }
+        if (own == null || !own.id().equals(id)) {
+            return () -> false;
+        }
+        Lease held = own.lease();
+        return LeasePromise.holdsAlone(record) ? held::holds : () -> lease.holdsWith(held);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.cluster;
 
-import java.util.List;
 import io.github.distributedsupervisor.internal.placement.decisions.LeaseHolder;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +28,10 @@ public interface ShortLeases {
     record Situation(boolean direct, Set<String> unfit) {
 
         public static final Situation USUAL = new Situation(false, Set.of());
+
+        public boolean isWorseThan(Situation earlier) {
+            return direct && !(earlier.direct && earlier.unfit.containsAll(unfit));
+        }
     }
 
     /** The connection to another member that has, or had, a short lease. */
@@ -38,6 +42,9 @@ public interface ShortLeases {
 
         /** Whether it has answered so recently that a call will very likely arrive. */
         boolean hasJustAnswered();
+
+        /** Whether it has answered since the last ping. */
+        boolean isAnswered();
 
         /** Whether it has left a ping unanswered for a while. */
         boolean isSilent();
@@ -130,7 +137,10 @@ public interface ShortLeases {
     default void pingAll() {}
 
     /** Asks the holder of an entity to release it. The wish ends soon unless it is repeated. */
-    default void wish(String name, String holder) {}
+    default void wish(ChildRecord held) {}
+
+    /** Repeats a wish if there is one, because the entity was released to another process first. */
+    default void keepWish(String name) {}
 
     default void endWish(String name) {}
 

@@ -104,6 +104,12 @@ public final class MessageDispatcher {
         if (context.directory().isStoppedAlone()) {
             return; // the first sweep of a node that runs finds the message
         }
+        if (!context.leases().isAdmitted()
+                && context.leases().shortLeases().arePermitted()
+                && !context.directory().knowsActiveNode()
+                && !channels.isHere(hint.receiver)) {
+            return; // a standby takes nothing for a message, so the sweep of an active node finds it
+        }
         synchronized (this) {
             Hint earlier = open.putIfAbsent(hint.receiver, hint);
             if (earlier != null) {

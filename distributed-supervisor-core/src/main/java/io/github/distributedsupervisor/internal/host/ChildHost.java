@@ -4,9 +4,12 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.placement.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -53,6 +56,7 @@ public class ChildHost {
     private final ChildWriter.Services writing;
     private final ChildLife life;
     private final ChildStops stops;
+    private final LeaseStops leaseStops;
     private final CallerMoves callerMoves;
     private final StuckChildren stuck = new StuckChildren();
     private long stuckLookedForMillis = Long.MIN_VALUE / 2;
@@ -88,6 +92,7 @@ public class ChildHost {
                 failedMessages,
                 created -> newOwner(new ProcessEvents.Parts(parts, children, created, stuck, receivers, LOG)));
         this.stops = new ChildStops(parts, children, life, dueRuns);
+        this.leaseStops = new LeaseStops(parts, children, life, dueRuns);
         this.callerMoves = new CallerMoves(parts, stops);
     }
 
@@ -109,7 +114,7 @@ public class ChildHost {
     /** Puts a message into a child's mailbox, or refuses it. */
     public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
         HostedChild child = children.find(envelope.name());
-        if (child == null) {
+        if (child == null || child.lacksLease()) {
             replyTo.accept(Reply.Refused.NOT_HERE);
         } else {
             long now = time.nanos();
@@ -130,7 +135,10 @@ public class ChildHost {
     /** Whether this node accepts messages for the child. */
     public boolean hosts(String name) {
         HostedChild child = children.find(name);
-        return child != null && !child.leaving() && child.record().phase() != Phase.STOPPING;
+        return child != null
+                && !child.leaving()
+                && !child.lacksLease()
+                && child.record().phase() != Phase.STOPPING;
     }
 
     public @Nullable HostedChild find(String name) {
@@ -152,6 +160,15 @@ public class ChildHost {
     /** Takes the requests that make children leave. */
     public ChildStops stops() {
         return stops;
+    }
+
+    public LeaseStops leaseStops() {
+        return leaseStops;
+    }
+
+    /** Whether no child runs here that needs the lease of this node, except those that have ignored their interruption. */
+    public boolean needsNoLease() {
+        return children.view().stream().allMatch(child -> child.abandoned() || !child.needsLeaseOfNode());
     }
 
     /** Whether all remaining children have ignored their interruption. */
@@ -254,12 +271,20 @@ public class ChildHost {
         return children.had(record);
     }
 
-    /** The record with which this node claims or creates a child: with the promise of its class, if that has one. */
-    public ChildRecord withPromise(ChildRecord claimed) {
-        if (parts.node().failsOverFast(claimed)) {
-            return records.withFastFailover(claimed);
+    /** The record with which this node claims or creates a child. Null if that needs a short lease, and this node has none now. */
+    public @Nullable ChildRecord withPromise(ChildRecord claimed) {
+        ShortLeases.Own own = parts.node().shortLeases().own();
+        LeasePromise promise = parts.node().promiseOf(claimed.spec().type(), own == null ? "" : own.id());
+        if (promise == null) {
+            return claimed;
         }
-        return parts.node().hasShortTolerance(claimed) ? records.withShortTolerance(claimed) : claimed;
+        return own != null && own.lease().holds() ? LeasePromise.promised(claimed, promise.text()) : null;
+    }
+
+    /** As what a short lease holds the children of a type here; null if none does. */
+    public LeasePromise.@Nullable Kind leasedAs(String type) {
+        LeasePromise promise = parts.node().promiseOf(type, "");
+        return promise == null ? null : promise.kind();
     }
 
     /** Completes when this node had its lease at the time of the call. It may never complete. */
@@ -323,6 +348,10 @@ public class ChildHost {
         refusesNew = true;
     }
 
+    public boolean refusesNew() {
+        return refusesNew;
+    }
+
     /** Ends {@link #refuseNew}. */
     public void acceptNew() {
         refusesNew = false;
@@ -335,6 +364,7 @@ public class ChildHost {
 
     /** Starts a child whose record names this node. Replies when {@code onStart} has returned. */
     public void begin(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
+        Lease lease = life.fencing.leaseOf(record); // first, because it can be given up at any moment
         if (isFenced(record)) {
             replyTo.accept(NodeReply.RETRY); // the child would wait here, and may run on another node
             return;
@@ -363,6 +393,7 @@ public class ChildHost {
                 new MailboxAlarm(parts.threads().timer(), time));
         HostedChild child = new HostedChild(
                 new ChildWriter(record, writing),
+                lease,
                 reason,
                 mailbox,
                 parts.processes().apply(record, mailbox));

@@ -97,7 +97,7 @@ final class ChildLife {
         this.time = parts.time();
         this.restarts = new CrashRestarts(parts.settings().restartBackOff(), time);
         this.departures = new Departures(time, parts.settings().drainTimeout());
-        this.fencing = new Fencing(parts.records(), parts.threads(), parts.node()::hasShortTolerance);
+        this.fencing = new Fencing(parts.records(), parts.threads(), parts.node());
         this.abandoned = new AbandonedChildren(events);
         this.lostStates = new LostStates(events);
         this.handOffs = new HandOffQueue(parts.threads(), name -> {
@@ -251,19 +251,10 @@ final class ChildLife {
         }
     }
 
-    /** With {@code fastFailover}, they get the answer of {@code onStart} only if the row is still this node's after their arrival. */
+    /** They get the answer of {@code onStart} only if no other node can have had the child since their arrival. */
     private void answerWaitingCalls(HostedChild child, Reply.Failed answer) {
         Consumer<Reply> calls = child.mailbox.takeCalls(child.record().hasReceipts(time.epochMillis()));
-        if (child.writer.promisesFastFailover()) {
-            Reply lost = new Reply.Lost("the database has not confirmed that this node still has the child");
-            write(
-                    child,
-                    record -> record.withSpec(record.spec()),
-                    () -> calls.accept(child.writer.isStored() ? answer : lost),
-                    () -> calls.accept(lost));
-        } else {
-            calls.accept(answer);
-        }
+        calls.accept(child.lease == null || child.lease.holds() ? answer : Reply.Refused.NOT_HERE);
     }
 
     /** It has crashed or stopped by itself. */

@@ -196,8 +196,9 @@ public final class ChildStops {
      */
     public void releaseDurable(ClusterView view) {
         for (HostedChild child : children.all()) {
-            boolean needsDatabase = child.followsRow()
-                    || (child.is(Stage.RUNNING) && (child.process().isListener() || isIdleJob(child)));
+            // others take a child with a short lease by themselves
+            boolean needsDatabase =
+                    child.lease == null && (child.followsRow() || (child.is(Stage.RUNNING) && isIdleJob(child)));
             String target = needsDatabase ? view.placementOf(child.record().spec(), view.asker()) : null;
             if (target == null || target.equals(view.self())) {
                 continue;
@@ -247,33 +248,21 @@ public final class ChildStops {
     }
 
     /**
-     * Stops all children of this node, because they may run on other nodes, and lets none start.
+     * Stops the children that need the lease of this node, because they may run on other nodes, and lets none start.
      *
      * @return completes when all children have stopped
      */
     public CompletableFuture<@Nullable Void> fence(Fencing.Keeper keeper) {
         life.fencing.begin(keeper);
-        return CompletableFuture.allOf(children.all().stream().map(life::fence).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(children.all().stream()
+                .filter(HostedChild::needsLeaseOfNode)
+                .map(life::fence)
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Allows children to run and to start again. */
     public void endFencing() {
         life.fencing.end();
-        children.all().forEach(child -> child.process().wake());
-    }
-
-    /** Like {@link #fence}, for the entities and listeners alone. */
-    public void fenceShort(Fencing.Keeper keeper) {
-        life.fencing.beginForShort(keeper);
-        for (HostedChild child : children.all()) {
-            if (parts.node().hasShortTolerance(child.record())) {
-                var unused = life.fence(child);
-            }
-        }
-    }
-
-    public void endShortFencing() {
-        life.fencing.endForShort();
         children.all().forEach(child -> child.process().wake());
     }
 

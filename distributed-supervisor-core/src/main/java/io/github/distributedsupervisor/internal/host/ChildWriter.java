@@ -3,12 +3,11 @@ package io.github.distributedsupervisor.internal.host;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.FastFailover;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.RecordEncoder;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.records.ShortTolerance;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -85,11 +84,10 @@ final class ChildWriter {
     /** Whether the record is no longer this node's, or it is not known what a write has left in it. */
     private volatile boolean replaced;
 
-    /** Whether each write has the promise of {@link FastFailover}. It stays until the child leaves this node. */
-    private volatile boolean fastFailover;
+    /** The text of the {@link LeasePromise} that the claim has made, and that each write keeps; null without one. */
+    private final @Nullable String promise;
 
-    /** The same for {@link ShortTolerance}, which the claim decides. */
-    private final boolean shortTolerance;
+    private final boolean heldAlone;
 
     /** Created by the first transaction, and used only by the one that holds the record. */
     private @Nullable RecordEncoder encoder;
@@ -170,8 +168,8 @@ final class ChildWriter {
     ChildWriter(ChildRecord record, Services services) {
         this.record = record;
         this.services = services;
-        this.fastFailover = FastFailover.isPromised(record);
-        this.shortTolerance = ShortTolerance.isPromised(record);
+        this.promise = LeasePromise.leaseOf(record) == null ? null : record.target();
+        this.heldAlone = LeasePromise.holdsAlone(record);
     }
 
     /** As it was written last. Any thread. */
@@ -217,14 +215,9 @@ final class ChildWriter {
         instance = process;
     }
 
-    /** Called before an instance starts whose answers all wait for a write. Any thread. */
-    void promiseFastFailover() {
-        fastFailover = true;
-    }
-
-    /** Any thread. */
-    boolean promisesFastFailover() {
-        return fastFailover;
+    /** See {@link LeasePromise#holdsAlone}. It stays so after the last change. Any thread. */
+    boolean isHeldAlone() {
+        return heldAlone;
     }
 
     /** What the record says once this instance has written it. Any thread. */
@@ -234,10 +227,7 @@ final class ChildWriter {
     }
 
     private ChildRecord promised(ChildRecord changed) {
-        if (fastFailover) {
-            return services.records().withFastFailover(changed);
-        }
-        return shortTolerance ? services.records().withShortTolerance(changed) : changed;
+        return promise == null ? changed : LeasePromise.promised(changed, promise);
     }
 
     // ---- the changes of the child, on any thread

@@ -54,6 +54,16 @@ final class Departures {
                 }));
     }
 
+    /** See {@link ChildRecord#yielded}. */
+    Departure yielding(HostedChild child, @Nullable String asker) {
+        Departure sleep = sleep(child);
+        return new Departure(
+                Kind.SLEEP,
+                sleep.stop(),
+                null,
+                state -> record -> sleep.change().with(state).apply(record).yielded(asker));
+    }
+
     /** For an entity that cannot start, and is backing off. */
     Departure rest() {
         return new Departure(

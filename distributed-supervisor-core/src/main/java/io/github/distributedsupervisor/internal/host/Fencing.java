@@ -1,12 +1,14 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.Restart;
+import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.support.ControlThread;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +20,9 @@ public final class Fencing {
 
     private final RecordSaves records;
     private final ControlThread threads;
-    private final Predicate<ChildRecord> hasShortTolerance;
+    private final HostParts.Node node;
     private boolean on;
-    private boolean onForShort;
+    private boolean onForListeners;
     /** Stays when the fencing ends, because a child may stop later. */
     private @Nullable Keeper keeper;
 
@@ -33,20 +35,34 @@ public final class Fencing {
         void forget(String name);
     }
 
-    Fencing(RecordSaves records, ControlThread threads, Predicate<ChildRecord> hasShortTolerance) {
-        this.hasShortTolerance = hasShortTolerance;
+    Fencing(RecordSaves records, ControlThread threads, HostParts.Node node) {
+        this.node = node;
         this.records = records;
         this.threads = threads;
     }
 
     /** Whether some children may not run here now. */
     boolean isOn() {
-        return on || onForShort;
+        return on || onForListeners;
     }
 
     /** Whether this child may not run here now. */
     boolean stops(ChildRecord record) {
-        return on || (onForShort && hasShortTolerance.test(record));
+        LeasePromise promise = LeasePromise.of(record);
+        if (promise == null || promise.lease().isEmpty()) {
+            return on;
+        }
+        return leaseOf(record) == null
+                || (on && promise.kind() != LeasePromise.Kind.ENTITY)
+                || (onForListeners && promise.kind() == LeasePromise.Kind.LISTENER);
+    }
+
+    /** The short lease in this record, unless this process has given it up. */
+    @Nullable
+    Lease leaseOf(ChildRecord record) {
+        String id = LeasePromise.leaseOf(record);
+        ShortLeases.Own own = id == null ? null : node.shortLeases().own();
+        return own != null && own.id().equals(id) ? own.lease() : null;
     }
 
     void begin(Keeper newKeeper) {
@@ -58,14 +74,14 @@ public final class Fencing {
         on = false;
     }
 
-    /** Like {@link #begin}, for entities and listeners. The two begin and end independently. */
-    void beginForShort(Keeper newKeeper) {
+    /** Names the keeper for children that stop without a {@link #begin}. */
+    void keepIn(Keeper newKeeper) {
         keeper = newKeeper;
-        onForShort = true;
     }
 
-    void endForShort() {
-        onForShort = false;
+    /** Like {@link #begin} and {@link #end}, for the listeners alone. */
+    void setForListeners(boolean now) {
+        onForListeners = now;
     }
 
     /** Keeps the state with which a fenced child has stopped. */

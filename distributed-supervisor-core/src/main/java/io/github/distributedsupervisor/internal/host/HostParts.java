@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.internal.host;
 
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.ControlThread;
@@ -81,17 +83,16 @@ public record HostParts(
         /** Whether a child acts only in its runs, and begins one only when its row says so. */
         boolean announcesRuns(ChildRecord record);
 
-        /** Whether a child is an entity or a listener, which can do nothing without the database and so stops early in an outage. */
-        default boolean hasShortTolerance(ChildRecord record) {
-            return false;
+        default ShortLeases shortLeases() {
+            return ShortLeases.NONE;
+        }
+
+        /** What the claim of a child of this type promises under a short lease; null if it needs none. */
+        default @Nullable LeasePromise promiseOf(String type, String lease) {
+            return null;
         }
 
         /** A child that follows its row has come here from a lost host. */
         default void failedOver(String name) {}
-
-        /** Whether it is known before the start of a child that its class has {@code fastFailover}. */
-        default boolean failsOverFast(ChildRecord record) {
-            return false;
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.host;
 
 import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.PartitionTable;
 import io.github.distributedsupervisor.internal.placement.decisions.LocalChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -55,6 +56,10 @@ public final class HostedChild {
     public final String name;
     public final Mailbox mailbox;
     final ChildWriter writer;
+
+    /** The short lease under which it was claimed; null if it needs none. */
+    final @Nullable Lease lease;
+
     private volatile Stage stage = Stage.STARTING;
     private volatile RunningChild process;
     volatile long touchedMillis;
@@ -119,9 +124,11 @@ public final class HostedChild {
     private List<Consumer<NodeReply>> startWaiters = List.of();
     private List<Runnable> deferred = List.of();
 
-    HostedChild(ChildWriter writer, StartReason startReason, Mailbox mailbox, RunningChild process) {
+    HostedChild(
+            ChildWriter writer, @Nullable Lease lease, StartReason startReason, Mailbox mailbox, RunningChild process) {
         this.name = writer.record().name();
         this.writer = writer;
+        this.lease = lease;
         this.startReason = startReason;
         this.firstIncarnation = startReason == StartReason.FIRST ? process.incarnation() : 0;
         this.wokenIncarnation = writer.record().phase() == Phase.RUNNING ? process.incarnation() : 0;
@@ -186,7 +193,7 @@ public final class HostedChild {
     /** Its process has ended or has failed to start. Returns for how many milliseconds it handled messages. */
     long ends(long nowMillis) {
         move(Stage.ENDING, is(Stage.STARTING) || is(Stage.RUNNING));
-        long ranMillis = openedAtMillis == NOT_OPEN ? 0 : nowMillis - openedAtMillis;
+        long ranMillis = openMillis(nowMillis);
         openedAtMillis = NOT_OPEN;
         return ranMillis;
     }
@@ -329,11 +336,26 @@ public final class HostedChild {
     }
 
     /**
-     * The reply to a request whose change was just written. A child with {@code fastFailover} may run on another node although
-     * this one has its lease, so the request is repeated unless the row has the change.
+     * The reply to a request whose change was just written. A child with a short lease may run on another node although this
+     * one has its own lease, so the request is repeated unless the row has the change.
      */
     public NodeReply ifStillOwn(NodeReply reply) {
-        return writer.promisesFastFailover() && !writer.isStored() ? NodeReply.RETRY : reply;
+        return lease != null && !writer.isStored() ? NodeReply.RETRY : reply;
+    }
+
+    /** False for an entity, which a short lease holds alone. */
+    boolean needsLeaseOfNode() {
+        return !writer.isHeldAlone();
+    }
+
+    /** Whether its short lease was found to be over, and has not been renewed since. Any thread. */
+    boolean lacksLease() {
+        return lease != null && lease.lapsed();
+    }
+
+    /** For how long it has handled messages. */
+    long openMillis(long nowMillis) {
+        return openedAtMillis == NOT_OPEN ? 0 : nowMillis - openedAtMillis;
     }
 
     /** Whether this instance begins with a state that its row has confirmed. Any thread. */

@@ -120,28 +120,6 @@ public class ProcessEvents implements ProcessOwner {
     }
 
     @Override
-    public void answersAfterWrites(RunningChild process, boolean fastFailover) {
-        HostedChild child = children.of(process);
-        if (child == null) {
-            return; // it has left, and opens no more
-        }
-        if (fastFailover) {
-            String why = parts.node().announcesRuns(child.record())
-                    ? "its factory says that it acts only in its runs, which must never overlap. Remove one of the two"
-                    : records.whyNoFastFailover();
-            if (why != null) {
-                throw new IllegalStateException(
-                        "child '" + child.name + "' is @Durable(fastFailover = true), but " + why);
-            }
-            child.writer.promiseFastFailover();
-        } else if (child.writer.promisesFastFailover()) {
-            throw new IllegalStateException(
-                    "child '" + child.name + "' has started here with @Durable(fastFailover = true), but its"
-                            + " factory has now made an object without that. Let all its classes have the same annotation");
-        }
-    }
-
-    @Override
     public Transactions transactions() {
         return records.transactions();
     }

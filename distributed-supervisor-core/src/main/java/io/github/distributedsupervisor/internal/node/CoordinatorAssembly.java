@@ -22,6 +22,7 @@ import io.github.distributedsupervisor.internal.placement.Claims;
 import io.github.distributedsupervisor.internal.placement.CoordinatedRecords;
 import io.github.distributedsupervisor.internal.placement.Coordinator;
 import io.github.distributedsupervisor.internal.placement.DeclarationWatch;
+import io.github.distributedsupervisor.internal.placement.DirectPath;
 import io.github.distributedsupervisor.internal.placement.Moves;
 import io.github.distributedsupervisor.internal.placement.OpenRequests;
 import io.github.distributedsupervisor.internal.placement.OperatorRequests;
@@ -93,10 +94,11 @@ public final class CoordinatorAssembly {
         Assignments assignments = new Assignments(context, host, claims, checks, arrivals);
         Moves moves = new Moves(context, host, checks, arrivals);
         Coordinator coordinator = new Coordinator(context, types, records, host, claims, taken, assignments, checks);
-        ChildDifferences differences = new ChildDifferences(host, directory);
+                ChildDifferences differences = new ChildDifferences(host, directory);
         Auditor auditor = new Auditor(context, differences, checks);
         LostNodes lost = new LostNodes(time, guard);
         PoisonRecords poisonRecords = new PoisonRecords(context.claims(), host.events, lost::nameOf, time);
+DirectPath direct = new DirectPath(context, host, types, records, claims, coordinator, poisonRecords);
         OpenRequests open = new OpenRequests(threads);
         RecordRepair repair = host.newRecordRepair(context);
         ActionRunner runner =
@@ -127,7 +129,8 @@ public final class CoordinatorAssembly {
                         atEachSweep));
 
         Timer leaseThread = threads.ownThread("lease");
-        LeaseKeeper keeper = new LeaseKeeper(context, new LeasedChildren(context, host, unsaved, checks), leaseThread);
+        LeaseKeeper keeper =
+                new LeaseKeeper(context, new LeasedChildren(context, host, unsaved, checks, direct), leaseThread);
         OperatorRequests operators = new OperatorRequests(context, directory, host, types, records, coordinator);
         ChildQueries queries =
                 new ChildQueries(context, host, types, differences, declarations::answer, links::borrowedEvents);
@@ -136,6 +139,7 @@ public final class CoordinatorAssembly {
                 new ChildRequestHandler(
                         host,
                         coordinator,
+                        direct,
                         claims,
                         moves,
                         operators,
@@ -157,6 +161,7 @@ public final class CoordinatorAssembly {
                 host,
                 checks,
                 claims,
+                direct,
                 assignments,
                 auditor,
                 lost,

@@ -116,6 +116,9 @@ public final class CoordinatorClient {
 
         /** Passes exceptions to the caller's future, because nobody would notice them on the scheduler's thread. */
         void attempt(Sender<R> remote) {
+            if (result.isDone()) {
+                return; // the asker has given up
+            }
             try {
                 directory.requireAccess();
                 String node = directory.coordinatorOf(request.name());

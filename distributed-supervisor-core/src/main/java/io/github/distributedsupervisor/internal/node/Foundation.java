@@ -5,12 +5,14 @@ import io.github.distributedsupervisor.internal.bridge.TypeKind;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.cluster.NodeIdentity;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildWatch;
 import io.github.distributedsupervisor.spi.ChildFactory;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,13 +55,7 @@ record Foundation(
                 new ThreadPools(name, settings.childThreads(), settings.virtualThreads(), plan.classLoader());
 
         BackLinks links = new BackLinks();
-        HostLinks hostLinks = new HostLinks(
-                links,
-                typesWhere(plan, ChildFactory::actsOnlyInRuns),
-                typesWhere(plan, factory -> hasClass(factory, ChildClass::fastFailover)),
-                typesWhere(
-                        plan,
-                        factory -> TypeKind.of(factory) == TypeKind.LISTENER || hasClass(factory, ChildClass::entity)));
+        HostLinks hostLinks = new HostLinks(links, typesWhere(plan, ChildFactory::actsOnlyInRuns), leasedTypes(plan));
         return new Foundation(
                 plan,
                 types,
@@ -74,6 +70,20 @@ record Foundation(
                 new Late<>(),
                 new Late<>(),
                 new AtomicBoolean());
+    }
+
+    private static Map<String, LeasePromise.Kind> leasedTypes(NodePlan plan) {
+        Map<String, LeasePromise.Kind> kinds = new HashMap<>();
+        plan.factories().forEach((type, factory) -> {
+            if (TypeKind.of(factory) == TypeKind.LISTENER) {
+                kinds.put(type, LeasePromise.Kind.LISTENER);
+            } else if (hasClass(factory, ChildClass::entity)) {
+                kinds.put(type, LeasePromise.Kind.ENTITY);
+            } else if (hasClass(factory, ChildClass::fastFailover) && !factory.actsOnlyInRuns()) {
+                kinds.put(type, LeasePromise.Kind.WORKER);
+            }
+        });
+        return kinds;
     }
 
     private static boolean hasClass(ChildFactory factory, Predicate<ChildClass> wanted) {

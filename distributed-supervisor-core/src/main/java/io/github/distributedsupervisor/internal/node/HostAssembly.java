@@ -2,12 +2,14 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.calls.ClusterStreams;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
+import io.github.distributedsupervisor.internal.cluster.Authority;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.streams.Streams;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
@@ -22,7 +24,6 @@ import io.github.distributedsupervisor.internal.turn.mailbox.Mailbox;
 import io.github.distributedsupervisor.internal.turn.process.ChildProcess;
 import io.github.distributedsupervisor.internal.turn.work.Invoker;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ record HostAssembly(
                 settings.maxStreams()));
         base.watch().attach(threads.control());
         base.watch().attach(threads.timer());
-        Function<BooleanSupplier, ProcessServices> withPermit = permit -> new ProcessServices(
+        ProcessServices usual = new ProcessServices(
                 base.watch().hold(threads.children()),
                 threads.timer(),
                 plan.codec(),
@@ -65,12 +66,13 @@ record HostAssembly(
                 error -> base.runtime().get().withdraw(error),
                 plan.name(),
                 observing,
-                permit,
+                context.guard()::holds,
                 calls);
-        ProcessServices usual = withPermit.apply(context.guard()::holds);
-        ProcessServices ofShort = withPermit.apply(context.guard()::holdsShort);
+        Authority guard = context.guard();
+        ProcessServices ofListeners =
+                usual.withPermit(() -> guard.holds() && guard.shortLeases().holds());
         Function<ChildRecord, ProcessServices> services =
-                record -> base.hostLinks().hasShortTolerance(record) ? ofShort : usual;
+                record -> LeasePromise.leaseOf(record) == null ? usual : usual.withPermit(guard.permitOf(record));
         ChildHost host = new ChildHost(new HostParts(
                 cluster.records(),
                 cluster.transport()::control,
@@ -80,7 +82,7 @@ record HostAssembly(
                 threads,
                 base.time(),
                 settings));
-        return new HostAssembly(host, streams, calls, observing, space, ofShort);
+        return new HostAssembly(host, streams, calls, observing, space, ofListeners);
     }
 
     private static BiFunction<ChildRecord, Mailbox, RunningChild> processes(

@@ -4,13 +4,16 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.host.HostParts;
 import io.github.distributedsupervisor.internal.host.OtherHost;
 import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,22 +24,18 @@ public class HostLinks implements HostParts.Node {
 
     private final BackLinks links;
     private final Set<String> announcing;
-    private final Set<String> failingOverFast;
-    private final Set<String> withShortTolerance;
+    private final Map<String, LeasePromise.Kind> leased;
 
     /**
      * Creates the answers for the types of a node.
      *
      * @param announcing the types of children that act only in their runs
-     * @param failingOverFast those whose class has {@code fastFailover}
-     * @param withShortTolerance those of entities and listeners
+     * @param leased those that a short lease holds
      */
-    public HostLinks(
-            BackLinks links, Set<String> announcing, Set<String> failingOverFast, Set<String> withShortTolerance) {
+    public HostLinks(BackLinks links, Set<String> announcing, Map<String, LeasePromise.Kind> leased) {
         this.links = links;
         this.announcing = Set.copyOf(announcing);
-        this.failingOverFast = Set.copyOf(failingOverFast);
-        this.withShortTolerance = Set.copyOf(withShortTolerance);
+        this.leased = Map.copyOf(leased);
     }
 
     @Override
@@ -108,13 +107,16 @@ public class HostLinks implements HostParts.Node {
     }
 
     @Override
-    public boolean failsOverFast(ChildRecord record) {
-        return failingOverFast.contains(record.spec().type());
+    public ShortLeases shortLeases() {
+        return links.context().leases().shortLeases();
     }
 
     @Override
-    public boolean hasShortTolerance(ChildRecord record) {
-        return withShortTolerance.contains(record.spec().type());
+    public @Nullable LeasePromise promiseOf(String type, String lease) {
+        LeasePromise.Kind kind = leased.get(type);
+        return kind == null || !shortLeases().exist()
+                ? null
+                : new LeasePromise(lease, kind, links.context().takeovers().promiseMillis());
     }
 
     @Override

@@ -2,13 +2,15 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
 import io.github.distributedsupervisor.internal.placement.Checks;
+import io.github.distributedsupervisor.internal.placement.DirectPath;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 
 /** Stops the children of this node when its lease ends, and lets them run when it has one. */
-record LeasedChildren(NodeContext context, ChildHost host, UnsavedStates unsaved, Checks checks)
+record LeasedChildren(NodeContext context, ChildHost host, UnsavedStates unsaved, Checks checks, DirectPath direct)
         implements LeaseKeeper.Children {
 
     @Override
@@ -27,15 +29,8 @@ record LeasedChildren(NodeContext context, ChildHost host, UnsavedStates unsaved
     }
 
     @Override
-    public void stopShort() {
-        onControl(() -> host.stops().fenceShort(unsaved));
-    }
-
-    @Override
-    public void letShortRun() {
-        onControl(host.stops()::endShortFencing);
-        onControl(checks::all);
-        onControl(unsaved::settle);
+    public ShortLeases.Held held() {
+        return new ShortlyLeasedChildren(context, host, unsaved, direct);
     }
 
     @Override
@@ -45,7 +40,7 @@ record LeasedChildren(NodeContext context, ChildHost host, UnsavedStates unsaved
 
     @Override
     public boolean areStopped() {
-        return host.onlyAbandonedLeft();
+        return host.needsNoLease();
     }
 
     @Override

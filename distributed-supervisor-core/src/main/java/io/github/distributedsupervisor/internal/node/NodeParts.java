@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.placement.Checks;
 import io.github.distributedsupervisor.internal.placement.ChildQueries;
 import io.github.distributedsupervisor.internal.placement.Claims;
 import io.github.distributedsupervisor.internal.placement.DeclarationWatch;
+import io.github.distributedsupervisor.internal.placement.DirectPath;
 import io.github.distributedsupervisor.internal.placement.ReconcileLoop;
 import io.github.distributedsupervisor.internal.placement.RequestHandler;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
@@ -29,6 +30,7 @@ public record NodeParts(
 
         Checks checks,
         Claims claims,
+        DirectPath direct,
         Assignments assignments,
         Auditor auditor,
         LostNodes lost,

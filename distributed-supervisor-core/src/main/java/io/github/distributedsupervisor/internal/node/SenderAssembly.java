@@ -54,6 +54,8 @@ record SenderAssembly(
                 () -> context.guard().isCutOff() && !base.node().get().onlySends(),
                 () -> base.node().get().onlySends() ? CompletableFuture.completedFuture(null) : host.confirmation(),
                 (child, creates) -> base.supervisor().get().wake(child, creates),
+                (child, creates, called) -> base.links().parts.get().direct().wake(child, creates, called),
+                context.leases().shortLeases(),
                 threads.timer(),
                 scope.tenants(),
                 threads.callbacks());

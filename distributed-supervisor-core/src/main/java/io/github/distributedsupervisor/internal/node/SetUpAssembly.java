@@ -23,7 +23,11 @@ import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Threads;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
+import io.github.distributedsupervisor.internal.transport.DisconnectedMembers;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /** Who decides which nodes run children, and where the valid record of a child is. */
 record SetUpAssembly(Authority guard, Records records) {
@@ -54,12 +58,19 @@ record SetUpAssembly(Authority guard, Records records) {
         GroupSetup setup = new GroupSetup(
                 id,
                 database.openGroup(),
+                new GroupSetup.Leases(database.openLeases(), GroupSetup::newLeaseId, removing(plan, threads)),
                 rows,
                 locks == null ? Successors.NONE : new LockFiles(locks),
                 database.toleranceMillis(),
                 role -> events.dispatch(listener -> listener.roleChanged(role)));
         GroupRules rules = new GroupRules();
         return new SetUpAssembly(new GroupGuard(setup, rules, new ListChanges(rules), time, lease), rows);
+    }
+
+    /** Takes a killed process out of the cluster, without waiting for its heartbeat timeout. */
+    private static Consumer<Set<String>> removing(NodePlan plan, Threads threads) {
+        Executor thread = threads.ownThread("remove");
+        return addresses -> thread.execute(() -> new DisconnectedMembers(plan.hazelcast()).removeAmong(addresses));
     }
 
     private static QuorumSetup quorumSetup(NodePlan plan) {

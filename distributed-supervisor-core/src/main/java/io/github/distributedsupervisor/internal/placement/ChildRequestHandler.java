@@ -8,7 +8,8 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildReque
 import java.util.function.Consumer;
 
 /**
- * Handles requests that start, stop or move children, on the control thread. Without a lease, it only drains this node.
+ * Handles requests that start, stop or move children, on the control thread. Without the lease of the node, it only drains this
+ * node and serves the direct path.
  *
  * @param drain handles the request to drain this node
  * @param undrain handles the request to let this node take children again
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 public record ChildRequestHandler(
         ChildHost host,
         Coordinator coordinator,
+        DirectPath direct,
         Claims claims,
         Moves moves,
         OperatorRequests operators,
@@ -40,6 +42,8 @@ public record ChildRequestHandler(
     private void carryOut(ChildRequest request, Consumer<NodeReply> replyTo) {
         if (request instanceof ChildRequest.Drain) {
             drain.accept(replyTo);
+        } else if (request instanceof ChildRequest.WakeDirectly wake) {
+            direct.handle(wake, replyTo);
         } else if (!guard.holds()) {
             replyTo.accept(NodeReply.RETRY);
         } else if (request instanceof ChildRequest.Start start) {

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.host.WakingRoom;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.support.Portions;
@@ -207,9 +208,27 @@ public final class Claims {
     }
 
     private void claimNow(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
+        claimNow(record, record, clearance(record), wakesAtOnce(record), reason, replyTo);
+    }
+
+    /**
+     * Claims a child whose row was just read, and which no short lease holds. That needs neither the map nor other nodes.
+     *
+     * @param from the row, or a change of it that the claim includes
+     */
+    void claimByRow(ChildRecord row, ChildRecord from, StartReason reason, Consumer<NodeReply> replyTo) {
+        claimNow(row, from, Condition.NONE, row.phase() == Phase.PASSIVE, reason, replyTo);
+    }
+
+    private void claimNow(
+            ChildRecord record,
+            ChildRecord from,
+            @Nullable Condition condition,
+            boolean wakes,
+            StartReason reason,
+            Consumer<NodeReply> replyTo) {
         boolean underWay = open.contains(record.name()); // saving a claim in a store can take longer than a sweep
         boolean stillHere = host.find(record.name()) != null; // the previous instance has not ended yet
-        Condition condition = clearance(record);
         if (underWay || stillHere || condition == null) {
             replyTo.accept(NodeReply.RETRY);
             return;
@@ -227,13 +246,16 @@ public final class Claims {
             return;
         }
         long now = context.time().epochMillis();
-        ChildRecord free = record.phase() == Phase.PASSIVE ? record.resumed(null, now) : record;
+        ChildRecord free = from.phase() == Phase.PASSIVE ? from.resumed(null, now) : from;
         ChildRecord anew = free.claimedBy(directory.self(), context.takeovers().lowestIncarnation(now), now);
-        boolean wakes = wakesAtOnce(record);
         // saves the write at the end of the start. A temporary child that runs would not survive a late commit
         boolean runsAtOnce = wakes && record.spec().restart() != Restart.TEMPORARY;
         ChildRecord claimed =
                 host.withPromise(unsaved.addTo(runsAtOnce ? anew.running(now) : anew, record.incarnation()));
+        if (claimed == null) {
+            replyTo.accept(NodeReply.RETRY);
+            return;
+        }
         Predicate<ChildRecord> overtaken = watchForOvertaking();
         open.add(record.name());
         Consumer<NodeReply> failed = reply -> {
@@ -283,6 +305,17 @@ public final class Claims {
             }
             return overtaken;
         };
+    }
+
+    /** Asks for an entity if a process outside this cluster holds it, and returns whether one does. */
+    boolean wishesFor(ChildRecord record) {
+        boolean heldOutside = LeasePromise.holdsAlone(record)
+                && !directory.isMember(Objects.requireNonNull(record.host()))
+                && context.lookup().waitMillis(record) > 0;
+        if (heldOutside) {
+            context.leases().shortLeases().wish(record);
+        }
+        return heldOutside;
     }
 
     /** Whether this node is claiming the child at the moment. Any thread. */

@@ -42,6 +42,21 @@ public record CoordinatedRecords(NodeContext context) {
                         context.threads().control());
     }
 
+    /** Reads the row alone, which may be unreadable. */
+    void readRow(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
+        var unused = context.lookup()
+                .readRow(name)
+                .whenCompleteAsync(
+                        (row, failure) -> {
+                            if (failure != null) {
+                                replyTo.accept(answerTo(failure));
+                            } else {
+                                goOn(() -> then.accept(row), replyTo);
+                            }
+                        },
+                        context.threads().control());
+    }
+
     /** Changes a record, and answers OK with its incarnation. */
     void write(ChildRecord expected, ChildRecord update, Consumer<NodeReply> replyTo) {
         write(expected, update, Condition.NONE, replyTo);

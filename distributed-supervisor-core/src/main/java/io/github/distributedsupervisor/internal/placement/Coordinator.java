@@ -218,42 +218,47 @@ public final class Coordinator {
                 asker,
                 previous,
                 view);
+        ChildRecord promised = directory.self().equals(firstHost) ? host.withPromise(created) : created;
+        if (promised == null) {
+            replyTo.accept(NodeReply.RETRY);
+            return;
+        }
         Consumer<NodeReply> failed = reply -> {
             replyTo.accept(reply);
             creationEnded(spec.name(), reply);
         };
         Predicate<ChildRecord> overtaken = claims.watchForOvertaking();
-        records.create(
-                previous,
-                directory.self().equals(firstHost) ? host.withPromise(created) : created,
-                condition,
-                failed,
-                outcome -> {
-                    ChildRecord written = Objects.requireNonNullElse(outcome.current(), created);
-                    creationEnded(spec.name(), null);
-                    if (outcome.applied() && node != null) {
-                        firstNodes.created(spec.name(), previous, node);
-                    }
-                    if (outcome.applied() && previous != null) {
-                        answers.put(previous.startId(), lastAnswer(previous));
-                    }
-                    if (!outcome.applied() && ChildRecord.same(outcome.current(), previous)) {
-                        replyTo.accept(NodeReply.RETRY); // the owner of the record does not see all these members
-                    } else if (!outcome.applied()) {
-                        start(spec, id, asker, replyTo);
-                    } else if (node == null) {
-                        replyTo.accept(NodeReply.ok(created.incarnation()));
-                    } else if (firstHost == null) {
-                        directory.placed(node);
-                        claims.claimAt(node, written, StartReason.FIRST, reply -> replyTo.accept(reply.retryIfNone()));
-                    } else if (overtaken.test(written)) {
-                        replyTo.accept(NodeReply.RETRY);
-                    } else {
-                        directory.placed(node);
-                        begin(written, replyTo);
-                    }
-                });
+        records.create(previous, promised, condition, failed, outcome -> {
+            ChildRecord written = Objects.requireNonNullElse(outcome.current(), created);
+            creationEnded(spec.name(), null);
+            if (outcome.applied() && node != null) {
+                firstNodes.created(spec.name(), previous, node);
+            }
+            if (outcome.applied() && previous != null) {
+                answers.put(previous.startId(), lastAnswer(previous));
+            }
+            if (!outcome.applied() && ChildRecord.same(outcome.current(), previous)) {
+                replyTo.accept(NodeReply.RETRY); // the owner of the record does not see all these members
+            } else if (!outcome.applied()) {
+                start(spec, id, asker, replyTo);
+            } else if (node == null) {
+                replyTo.accept(NodeReply.ok(created.incarnation()));
+            } else if (firstHost == null) {
+                directory.placed(node);
+                claims.claimAt(node, written, StartReason.FIRST, reply -> replyTo.accept(reply.retryIfNone()));
+            } else if (overtaken.test(written)) {
+                replyTo.accept(NodeReply.RETRY);
+            } else {
+                directory.placed(node);
+                begin(written, replyTo);
+            }
+        });
         creations.put(spec.name(), new ArrayList<>()); // the creation ends later, on this thread
+    }
+
+    /** Whether the record of a new child is being written. */
+    boolean isCreating(String name) {
+        return creations.containsKey(name);
     }
 
     private void creationEnded(String name, @Nullable NodeReply failure) {

@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.FastFailover;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.time.RunPlanner;
@@ -73,7 +73,7 @@ public record OperatorRequests(
         boolean stops = request instanceof ChildRequest.Restart
                 || request instanceof ChildRequest.Move
                 || request instanceof ChildRequest.Update;
-        boolean needsRow = stops || FastFailover.isPromised(child.record());
+        boolean needsRow = stops || LeasePromise.leaseOf(child.record()) != null;
         String outage = needsRow ? context.saves().whyNothingStarts() : null;
         if (outage != null) {
             replyTo.accept(NodeReply.declined(outage));

@@ -29,14 +29,22 @@ public record PoisonRecords(RecordClaims records, ChildEvents events, UnaryOpera
      * @param then runs after the attempt, also when it failed
      */
     void suspect(ChildRecord record, long ranMillis, Runnable then) {
+        ChildRecord suspected = suspected(record, ranMillis);
+        LOG.info("child '{}' may have killed its node and starts on another one: {}", record.name(), deathOf(record, ranMillis));
+        records.compareAndSet(record, suspected, Condition.hostIsGone(record))
+                .whenCompleteAsync((outcome, unknown) -> then.run(), Runnable::run);
+    }
+
+    /** The record that counts the death of its host. */
+    ChildRecord suspected(ChildRecord record, long ranMillis) {
+        return record.suspected(ranMillis, failure(record, deathOf(record, ranMillis)), time.epochMillis());
+    }
+
+    private String deathOf(ChildRecord record, long ranMillis) {
         String when = ranMillis == 0
                 ? "while this child was starting on it"
                 : ranMillis + " ms after this child had started on it";
-        ChildFailure failure = failure(record, nodeOf(record) + " died " + when);
-        LOG.info("child '{}' may have killed its node and starts on another one: {}", record.name(), failure.message());
-        ChildRecord suspected = record.suspected(ranMillis, failure, time.epochMillis());
-        records.compareAndSet(record, suspected, Condition.hostIsGone(record))
-                .whenCompleteAsync((outcome, unknown) -> then.run(), Runnable::run);
+        return nodeOf(record) + " died " + when;
     }
 
     void quarantine(ChildRecord record) {

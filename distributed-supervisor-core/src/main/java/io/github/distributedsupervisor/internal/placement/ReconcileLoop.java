@@ -162,6 +162,8 @@ public final class ReconcileLoop {
         parts.atEachSweep().run();
         if (context.leases().holds()) {
             context.upkeep().checkStore();
+        }
+        if (context.leases().holds() || context.leases().shortLeases().own() != null) {
             context.threads().control().execute(parts.host().stops()::passivateIdle);
         }
     }

@@ -73,6 +73,8 @@ public record RequestHandler(
     private void handle(MembershipRequest request, Consumer<NodeReply> replyTo) {
         if (request instanceof MembershipRequest.AskLease lease) {
             replyTo.accept(confirmLease(lease.sender()));
+        } else if (request instanceof MembershipRequest.Ping) {
+            replyTo.accept(NodeReply.ok(0));
         } else if (request instanceof MembershipRequest.Announce announce) {
             directory.learn(announce.sender());
             replyTo.accept(NodeReply.announced(directory.own()));

@@ -65,7 +65,7 @@ record Terminations(
         long now = context.time().epochMillis();
         if (condition != null) {
             records.write(record, record.removed(null, now), condition, replyTo);
-        } else if (record.phase() == Phase.STOPPING || record.hasPromise()) {
+        } else if (claims.wishesFor(record) || record.phase() == Phase.STOPPING || record.hasPromise()) {
             replyTo.accept(NodeReply.RETRY); // without the promise, the removal would wait for the outage tolerance
         } else {
             records.write(

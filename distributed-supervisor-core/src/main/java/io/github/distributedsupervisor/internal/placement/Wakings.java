@@ -68,6 +68,8 @@ record Wakings(
                         replyTo.accept(reply);
                     }
                 });
+            } else if (record != null && claims.wishesFor(record)) {
+                replyTo.accept(NodeReply.runsOn(null));
             } else if (record != null && context.directory().view().needsClaim(record)) {
                 assignments.call(name, replyTo);
             } else if (record != null && record.live()) {

@@ -26,6 +26,11 @@ public interface RecordLookup {
     /** Reads a record, which may be a tombstone. */
     CompletableFuture<@Nullable ChildRecord> read(String name);
 
+    /** Reads a record without the map, which is enough for a child with a short lease. */
+    default CompletableFuture<@Nullable ChildRecord> readRow(String name) {
+        return read(name);
+    }
+
     /** Reads a record. Repeats a failed read until it succeeds or the supervisor stops. */
     CompletableFuture<@Nullable ChildRecord> readUntilAnswered(String name);
 

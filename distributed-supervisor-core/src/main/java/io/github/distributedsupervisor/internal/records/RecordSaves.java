@@ -78,23 +78,6 @@ public interface RecordSaves {
         return record;
     }
 
-    /** Why a child with {@code fastFailover} may not run; null when it may. */
-    default @Nullable String whyNoFastFailover() {
-        return "it needs the database set-up. Give the application a DataSource and remove"
-                + " distributed-supervisor.cluster.type=network, cluster.members and cluster.kubernetes.service-dns,"
-                + " or remove fastFailover";
-    }
-
-    /** The record of such a child of this node: with the promise of {@link FastFailover}, if others can rely on it. */
-    default ChildRecord withFastFailover(ChildRecord record) {
-        return record;
-    }
-
-    /** The record of an entity or listener of this node: with the promise of {@link ShortTolerance}, if others can rely on it. */
-    default ChildRecord withShortTolerance(ChildRecord record) {
-        return record;
-    }
-
     /** An estimate of the memory that the sleep of this child would free, in bytes. */
     default long freedBySleep(ChildRecord record) {
         return 0;

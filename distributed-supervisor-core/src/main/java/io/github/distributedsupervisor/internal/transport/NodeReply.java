@@ -146,6 +146,9 @@ public record NodeReply(
         return new NodeReply(Status.NONE, confirmedBefore ? 1 : 0, null, null, Map.of(), null);
     }
 
+    /** The text of a DECLINED to WAKE_DIRECTLY that does not come from the child. */
+    public static final String UP_TO_COORDINATOR = "~up to its coordinator";
+
     /** Answers WAKE. The node is null while the child is still on its way. */
     public static NodeReply runsOn(@Nullable String node) {
         return new NodeReply(Status.OK, 0, node, null, Map.of(), null);

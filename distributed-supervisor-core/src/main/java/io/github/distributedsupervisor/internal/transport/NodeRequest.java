@@ -112,6 +112,16 @@ public sealed interface NodeRequest {
         }
 
         /**
+         * To a node with a short lease: like {@link Wake}, but go by the row alone, and take the child if it is free. The answer is
+         * DECLINED if that is up to its coordinator.
+         *
+         * @param called whether a caller waits, for whom the child may be taken from a living holder
+         * @param forwarded whether the sender has found the lease of the receiver in the row
+         */
+        record WakeDirectly(String name, @Nullable StoredSpec onDemand, boolean called, boolean forwarded)
+                implements Named {}
+
+        /**
          * To a coordinator: release the child from quarantine.
          *
          * @param startId null for any
@@ -183,6 +193,9 @@ public sealed interface NodeRequest {
 
         /** To all: am I still a member? A node that confirms this lets the sender run its children for one lease. */
         record AskLease(Announcement sender) implements MembershipRequest {}
+
+        /** To a node with a short lease: do you answer? */
+        record Ping() implements MembershipRequest {}
     }
 
     /** Asks which children really run on a node. Never waits for the control thread. */
@@ -349,7 +362,9 @@ public sealed interface NodeRequest {
         DIFFERENCES(Query.Differences.class),
         SLEEPERS_CHANGED(Query.SleepersChanged.class),
         LEND(LoanRequest.Lend.class),
-        ASK_LOANS(LoanRequest.AskLoans.class);
+        ASK_LOANS(LoanRequest.AskLoans.class),
+        PING(MembershipRequest.Ping.class),
+        WAKE_DIRECTLY(ChildRequest.WakeDirectly.class);
 
         private static final Map<Class<?>, Kind> OF_CLASS = Arrays.stream(values())
                 .filter(kind -> kind.type != null)

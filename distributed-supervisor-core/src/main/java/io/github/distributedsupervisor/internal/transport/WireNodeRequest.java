@@ -104,6 +104,9 @@ final class WireNodeRequest {
         } else if (request instanceof ChildRequest.Wake wake) {
             spec = wake.onDemand();
             node = textOf(wake.asker());
+        } else if (request instanceof ChildRequest.WakeDirectly wake) {
+            spec = wake.onDemand();
+            number = (wake.called() ? 1 : 0) + (wake.forwarded() ? 2 : 0);
         } else if (request instanceof ChildRequest.ReleaseFromQuarantine release) {
             id = release.startId();
         } else if (request instanceof ChildRequest.MergeState merge) {
@@ -189,6 +192,8 @@ final class WireNodeRequest {
                         StartReason.values()[(int) numberOfChild()],
                         states.isEmpty() ? null : RecordFormat.fromBytes(states.get(0)));
             case WAKE -> new ChildRequest.Wake(name, spec, asker());
+            case WAKE_DIRECTLY -> new ChildRequest.WakeDirectly(name, spec, (number & 1) != 0, (number & 2) != 0);
+            case PING -> new MembershipRequest.Ping();
             case RELEASE_FROM_QUARANTINE -> new ChildRequest.ReleaseFromQuarantine(name, id);
             case MERGE_STATE ->
                 new ChildRequest.MergeState(name, states.get(0), states.size() > 1 ? states.get(1) : null);

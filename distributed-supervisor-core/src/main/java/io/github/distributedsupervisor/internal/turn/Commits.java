@@ -59,22 +59,14 @@ public final class Commits {
     }
 
     /** Commits what the turns have changed. A child that terminates itself commits its last turns together with its end. */
-    CompletableFuture<Checkpoint> commitChanges(boolean showsState) {
+    CompletableFuture<Checkpoint> commitChanges() {
         return ending.terminates()
                 ? termination()
-                : commit(changes.collect(parts.child().isDurable()), showsState);
+                : commit(changes.collect(parts.child().isDurable()));
     }
 
-    /**
-     * With {@code fastFailover}, another node may have taken the child although this one has its lease. Only a write that begins
-     * after the turn shows that it has not.
-     *
-     * @param showsState whether somebody relies on the state when the commit is confirmed
-     */
-    CompletableFuture<Checkpoint> commit(ChildChange change, boolean showsState) {
-        CompletableFuture<Checkpoint> commit = parts.child().isDurable()
-                ? commitDurable(change, showsState && parts.child().failsOverFast())
-                : commitPlain(change);
+    CompletableFuture<Checkpoint> commit(ChildChange change) {
+        CompletableFuture<Checkpoint> commit = parts.child().isDurable() ? commitDurable(change) : commitPlain(change);
         if (change.changesRuns()) {
             lastWithRuns = commit;
         }
@@ -88,9 +80,9 @@ public final class Commits {
         return change.isEmpty() ? NOTHING_TO_SAVE : parts.link().save(change, Confirmation.NONE);
     }
 
-    private CompletableFuture<Checkpoint> commitDurable(ChildChange change, boolean mustWrite) {
+    private CompletableFuture<Checkpoint> commitDurable(ChildChange change) {
         boolean sameState = !change.terminates() && change.hasStateOf(committed) && !last.isCompletedExceptionally();
-        if (sameState && !mustWrite && !change.changesRuns() && (ahead == null || isStored(ahead))) {
+        if (sameState && !change.changesRuns() && (ahead == null || isStored(ahead))) {
             return last;
         }
         CompletableFuture<Checkpoint> earlier = last;
@@ -120,11 +112,11 @@ public final class Commits {
     /** Saves what callbacks and advice have changed after the commit of a transaction, which is usually nothing. */
     CompletableFuture<Checkpoint> afterTransaction(boolean otherReceipt) {
         if (ending.isTerminationDecided()) {
-            termination = otherReceipt ? commit(changes.termination(), false) : last;
+            termination = otherReceipt ? commit(changes.termination()) : last;
             return termination;
         }
         try {
-            return ending.crashed() ? last : commitChanges(false);
+            return ending.crashed() ? last : commitChanges();
         } catch (Throwable e) {
             ending.crash(e);
             return last;
@@ -154,7 +146,7 @@ public final class Commits {
         }
         ending.decideTermination();
         CompletableFuture<Checkpoint> awaited = termination();
-        var unused = commit(changes.collect(false).then(changes.termination()), true)
+        var unused = commit(changes.collect(false).then(changes.termination()))
                 .whenCompleteAsync(
                         (where, failure) -> {
                             if (failure == null) {

@@ -298,9 +298,7 @@ public final class Turns {
             return;
         }
         if (turn.outcome().saved() == Saved.ANSWER) {
-            finish(work, commits.commit(changes.answerAlone(), work.showsState()));
-        } else if (child.failsOverFast() && work.showsState() && turn.why().isEmpty()) {
-            finish(work, commits.commit(ChildChange.NONE, true)); // its exception can come from an outdated state
+            finish(work, commits.commit(changes.answerAlone()));
         } else {
             work.notSaved(Objects.requireNonNull(turn.failure()));
             if (turn.end() == End.NO_TRANSACTION && !work.kind().hasCaller()) {
@@ -384,7 +382,7 @@ public final class Turns {
     private void commitAndFinish(Work work) {
         CompletableFuture<Checkpoint> commit;
         try {
-            commit = commits.commitChanges(work.showsState());
+            commit = commits.commitChanges();
         } catch (Throwable e) {
             EndOfTurn crash = ends.ofFailedCapture(work, e);
             work.ended(crash);
@@ -413,6 +411,6 @@ public final class Turns {
             throw new IllegalStateException("the entity '" + child.name + "' must not save a change with checkpoint()"
                     + " in a method that is @Transactional(readOnly = true)");
         }
-        return commits.commit(changes.collect(true), true);
+        return commits.commit(changes.collect(true));
     }
 }

@@ -92,11 +92,6 @@ public interface Work {
         return true;
     }
 
-    /** Whether somebody learns of the child's state from its {@link #answer}. */
-    default boolean showsState() {
-        return false;
-    }
-
     /** What waits for the commit; null when nothing does. */
     default HeldAnswers.@Nullable Answer answer() {
         return null;

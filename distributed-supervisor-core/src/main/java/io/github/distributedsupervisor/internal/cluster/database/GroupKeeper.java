@@ -329,7 +329,8 @@ final class GroupKeeper {
             next = next.withTenantsSince(context.time().epochMillis());
         }
         return guard.rules.withWaitForStandbys(
-                old, guard.rules.withRemainingWait(next, guard.longWaitMillis(), earlyMillis));}
+                old, guard.rules.withRemainingWait(next, guard.longWaitMillis(), earlyMillis));
+    }
 
     /** Finds out why a statement has changed nothing. */
     private void read(Standing self) {

@@ -135,7 +135,8 @@ final class GroupLeases extends LeasePolicy {
     @Override
     public CompletableFuture<?> retire(boolean closes) {
         CompletableFuture<Boolean> unlisted = group.retire(closes);
-        return closes && children.areGone() ? CompletableFuture.allOf(unlisted, shortLease.withdraw()) : unlisted;}
+        return closes && children.areGone() ? CompletableFuture.allOf(unlisted, shortLease.withdraw()) : unlisted;
+    }
 
     @Override
     protected void close() {

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
-import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.Collection;
 import java.util.HashMap;
@@ -84,7 +84,8 @@ public class GroupRules {
         if (!mayHoldEntities(old, "") || mayHoldEntities(next, "")) {
             return next;
         }
-        return next.withWait(Math.max(next.waitMillis(), next.nodes().isEmpty() ? next.leaseMillis() : next.holdMillis()));
+        return next.withWait(
+                Math.max(next.waitMillis(), next.nodes().isEmpty() ? next.leaseMillis() : next.holdMillis()));
     }
 
     /**

@@ -1,13 +1,13 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
-import java.util.function.Supplier;
-import java.util.Set;
-import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.cluster.GroupRecords;
 import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.security.SecureRandom;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What a {@link GroupGuard} needs from outside.

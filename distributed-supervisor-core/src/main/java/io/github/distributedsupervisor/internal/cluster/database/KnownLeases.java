@@ -101,7 +101,8 @@ final class KnownLeases implements ShortLeases {
                 wishedOutsideMillis = now;
             }
         }
-        standbys = Stream.concat(standbys.stream(), others().filter(this::isOutside).map(LeaseRow::id))
+        standbys = Stream.concat(
+                        standbys.stream(), others().filter(this::isOutside).map(LeaseRow::id))
                 .collect(Collectors.toSet());
         followMembers();
         return anyEnded;
@@ -188,8 +189,7 @@ final class KnownLeases implements ShortLeases {
     /** Whether the callers of this node's entities are likely to be in another cluster too. */
     boolean sharesEntities() {
         return !guard.isAdmitted()
-                || (time.millis() - wishedOutsideMillis < SHARING_MILLIS
-                        && others().anyMatch(this::isOutside));
+                || (time.millis() - wishedOutsideMillis < SHARING_MILLIS && others().anyMatch(this::isOutside));
     }
 
     // ---- this process
@@ -268,7 +268,8 @@ final class KnownLeases implements ShortLeases {
 
     private long diedAt(String lease) {
         String node = watch.nodeOf(lease);
-        boolean lives = node == null || watch.living().stream().anyMatch(each -> each.row().node().equals(node));
+        boolean lives = node == null
+                || watch.living().stream().anyMatch(each -> each.row().node().equals(node));
         return lives ? 0 : directory().epochMillis() - (time.millis() - watch.silentSince(lease));
     }
 
@@ -285,7 +286,8 @@ final class KnownLeases implements ShortLeases {
             return renewed ? times.endMillis() : times.periodMillis();
         }
         long wait = watch.silentSince(promise.lease()) + promise.holdMillis() - time.millis();
-        return promise.kind() == LeasePromise.Kind.LISTENER ? Math.max(0, wait) : 0;}
+        return promise.kind() == LeasePromise.Kind.LISTENER ? Math.max(0, wait) : 0;
+    }
 
     @Override
     public @Nullable Line lineTo(String member) {
@@ -298,16 +300,22 @@ final class KnownLeases implements ShortLeases {
     }
 
     @Override
-    public void wish(String name, String holder) {
+    public void wish(ChildRecord held) {
+        String holder = Objects.requireNonNull(LeasePromise.leaseOf(held));
         long now = time.millis();
         LeaseWatch.Seen seen = watch.find(holder);
         wishedMillis = now;
         if (seen != null && isOutside(seen.row())) {
             wishedOutsideMillis = now;
         }
-        if (wishes.add(name, holder, now)) {
+        if (wishes.add(held.name(), holder, now)) {
             links().keeper().hurry();
         }
+    }
+
+    @Override
+    public void keepWish(String name) {
+        wishes.keep(name, time.millis());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
-import java.util.Objects;
 import io.github.distributedsupervisor.internal.records.LeaseRow;
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

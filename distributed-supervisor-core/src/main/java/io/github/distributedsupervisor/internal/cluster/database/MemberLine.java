@@ -69,13 +69,14 @@ final class MemberLine implements ShortLeases.Line {
         return time.nanos() - heardNanos < JUST_NANOS;
     }
 
-    private boolean isUnanswered() {
-        return askedNanos - heardNanos > 0;
+    @Override
+    public boolean isAnswered() {
+        return askedNanos - heardNanos <= 0;
     }
 
     @Override
     public boolean isSilent() {
-        return isUnanswered() && time.nanos() - askedNanos >= silentNanos;
+        return !isAnswered() && time.nanos() - askedNanos >= silentNanos;
     }
 
     @Override
@@ -107,7 +108,7 @@ final class MemberLine implements ShortLeases.Line {
         if (then != null) {
             waiting.add(then);
         }
-        boolean unanswered = isUnanswered();
+        boolean unanswered = !isAnswered();
         if (now - lastPingNanos < periodNanos && (!first || unanswered)) {
             return false;
         }

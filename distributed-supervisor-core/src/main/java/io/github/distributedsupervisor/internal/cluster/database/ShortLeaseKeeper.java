@@ -1,10 +1,9 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
-import java.util.concurrent.TimeUnit;
-import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.cluster.Lease;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.ShortLeases;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.support.FatalError;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -132,7 +132,8 @@ final class ShortLeaseKeeper {
             LOG.info("this node stops its entities until it reaches the database");
             giveUp();
         } else if (ticks > TICKS_OF_PATIENCE
-                && time.millis() - sentMillis + times.periodMillis() >= guard.lease().length().toMillis()) {
+                && time.millis() - sentMillis + times.periodMillis()
+                        >= guard.lease().length().toMillis()) {
             held.stopListeners();
         }
     }
@@ -224,7 +225,8 @@ final class ShortLeaseKeeper {
         } else if (leases.arePermitted()) {
             extend(own, sent);
             serve(own, reading.leases());
-        }}
+        }
+    }
 
     private void extend(ShortLeases.Own own, Lease.Moment sent) {
         long now = time.millis();
@@ -242,12 +244,16 @@ final class ShortLeaseKeeper {
         if (leases.own() == null) {
             own.lease().clearLapse();
             leases.use(own);
-            held.goOn();
-            reconcile.run();
+            goOn();
         } else if (own.lease().lapsed()) {
             own.lease().clearLapse();
-            held.goOn();
+            goOn();
         }
+    }
+
+    private void goOn() {
+        held.goOn();
+        reconcile.run();
     }
 
     private void serve(ShortLeases.Own own, List<LeaseRow> rows) {

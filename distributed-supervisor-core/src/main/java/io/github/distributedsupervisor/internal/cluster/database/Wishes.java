@@ -23,6 +23,10 @@ final class Wishes {
         return before == null || !before.holder().equals(holder);
     }
 
+    synchronized void keep(String name, long nowMillis) {
+        open.computeIfPresent(name, (same, wish) -> new Wish(wish.holder(), nowMillis));
+    }
+
     synchronized void remove(String name) {
         open.remove(name);
     }

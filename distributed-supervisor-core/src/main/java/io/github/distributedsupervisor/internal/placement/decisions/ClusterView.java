@@ -201,6 +201,11 @@ public record ClusterView(
         return new ClusterView(self, others, states, newOwnerOf, stableMillis, facts, strategy, builds.without(lost));
     }
 
+    /** The same cluster with only these members. */
+    public ClusterView among(Set<String> some) {
+        return new ClusterView(self, some, states, ownerOf, stableMillis, facts, strategy, builds);
+    }
+
     /** The node for a child that nobody asks for; null when no node can run it. */
     public @Nullable String placementOf(StoredSpec spec) {
         return placementOf(spec, null);

@@ -203,7 +203,12 @@ final class PoisonCheck {
     @Nullable
     Long ranMillis(ChildRecord record) {
         Long lost = suspects.lostAt().get(record.host());
-        if (lost == null || record.history().suspicion().trusted() || BetweenRuns.is(record)) {
+        return lost == null ? null : ranMillis(record, lost);
+    }
+
+    /** The same for a node that has died at this time, in epoch millis. */
+    static @Nullable Long ranMillis(ChildRecord record, long lost) {
+        if (record.history().suspicion().trusted() || BetweenRuns.is(record)) {
             return null;
         }
         if (record.phase() != Phase.RUNNING) {

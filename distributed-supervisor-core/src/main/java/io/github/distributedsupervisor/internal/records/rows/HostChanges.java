@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Makes the changes of this node's children: in their rows, and in the map if others need them or the database is down. Any thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // saves are repeated, and the map is repaired
-record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRows sleeping, Timer timer) {
+record HostChanges(StoreWrites writes, RowParts parts, RowRepair repair, SleepingRows sleeping, Timer timer) {
 
     /** How long a running child waits for the map, so that operators read their own changes. */
     private static final long RUNNING_MILLIS = 100;
@@ -66,20 +66,21 @@ record HostChanges(StoreWrites writes, Hints hints, RowRepair repair, SleepingRo
         if (runsOn && next.spec() == before.spec() && next.followsRow() == before.followsRow()) {
             return CompletableFuture.completedFuture(saved);
         }
-        CompletableFuture<Outcome> published = hints.publish(before, next);
+        CompletableFuture<Outcome> published = parts.publish(before, next);
         if (next.phase() == Phase.PASSIVE) {
             sleeping.changed(1);
             if (repair.isInTheWay(next)) {
-                published.thenRunAsync(() -> hints.dropSoon(next), Runnable::run);
+                published.thenRunAsync(() -> parts.hints().dropSoon(next), Runnable::run);
             }
         }
-        return timer.within(runsOn ? RUNNING_MILLIS : RowAcquirer.MAP_MILLIS, published)
+        return parts.awaitMap(runsOn ? RUNNING_MILLIS : RowAcquirer.MAP_MILLIS, published)
                 .thenApplyAsync(inTime -> saved, Runnable::run);
     }
 
     /** Goes on when the map has the change. If the map is silent, the row may still come first. */
     private CompletableFuture<Outcome> withoutRow(ChildRecord before, ChildRecord next) {
-        CompletableFuture<Outcome> result = hints.publish(before, next)
+        CompletableFuture<Outcome> result = parts.hints()
+                .publish(before, next)
                 .thenApplyAsync(outcome -> outcome.applied() ? outcome : Outcome.of(false, before), Runnable::run);
         timer.unlessDone(result, RowAcquirer.MAP_MILLIS, () -> {
             CompletableFuture<Boolean> stored = writes.isSaved(next);

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -20,6 +21,8 @@ final class RowAcquirer {
 
     /** After this time a change goes on without the map. */
     static final long MAP_MILLIS = 1_000;
+
+    private static final long ENTRY_MILLIS = 500;
 
     private final RowParts parts;
     private final RowRepair repair;
@@ -44,8 +47,20 @@ final class RowAcquirer {
         return find(name, entry).thenApplyAsync(Found::valid, Runnable::run);
     }
 
-    private CompletableFuture<Found> find(String name) {
-        return parts.map().read(name).thenComposeAsync(entry -> find(name, entry), Runnable::run);
+    /** Whether this change concerns an entity with a short lease, so that it needs neither the list of nodes nor the map. */
+    static boolean isByLease(@Nullable ChildRecord before, ChildRecord after) {
+        return LeasePromise.holdsAlone(after) || (before != null && LeasePromise.holdsAlone(before));
+    }
+
+    /** The entry of a child with a short lease only tells that its host has let it go, so its take can do without. */
+    private CompletableFuture<@Nullable ChildRecord> entryFor(@Nullable ChildRecord expected, ChildRecord update) {
+        if (LeasePromise.leaseOf(update) == null && !isByLease(expected, update)) {
+            return parts.map().read(update.name());
+        }
+        return parts.leases().mapMayHang() || !parts.isActive()
+                ? CompletableFuture.completedFuture(null)
+                : timer.limit(parts.map().read(update.name()), ENTRY_MILLIS)
+                        .exceptionallyAsync(silence -> null, Runnable::run);
     }
 
     private CompletableFuture<Found> find(String name, @Nullable ChildRecord entry) {
@@ -64,7 +79,7 @@ final class RowAcquirer {
             return new Found(row, entry);
         }
         if (!row.unreadable() && (entry == null ? !RowRules.rests(row) : !ChildRecord.same(entry, row))) {
-            parts.hints().publish(entry, row);
+            parts.publish(entry, row);
         }
         return new Found(row, row);
     }
@@ -120,7 +135,8 @@ final class RowAcquirer {
     }
 
     private CompletableFuture<Outcome> readAndTake(@Nullable ChildRecord expected, ChildRecord update) {
-        return find(update.name())
+        return entryFor(expected, update)
+                .thenComposeAsync(entry -> find(update.name(), entry), Runnable::run)
                 .thenComposeAsync(
                         found -> {
                             ChildRecord row = found.row();
@@ -142,11 +158,15 @@ final class RowAcquirer {
         if (valid == null || valid.host() == null) {
             return write(found, update, RowTable.ANY_TERM);
         }
-        if (parts.rows().writes.isWaiting(valid.name()) || (parts.hasMemberAsHost(valid) && !valid.hostedBy(self))) {
+        if (parts.rows().writes.isWaiting(valid.name())) {
             return refused(valid);
         }
-        if (!parts.rules().mayRunElsewhere(valid, self)) {
+        boolean atOtherMember = parts.hasMemberAsHost(valid) && !valid.hostedBy(self);
+        if (!parts.mayRunElsewhere(valid) && (!atOtherMember || LeasePromise.leaseOf(valid) != null)) {
             return write(found, update, RowTable.ANY_TERM);
+        }
+        if (atOtherMember || LeasePromise.holdsAlone(valid)) {
+            return refused(valid);
         }
         return questions
                 .add(valid)
@@ -161,19 +181,18 @@ final class RowAcquirer {
     private CompletableFuture<Outcome> commit(Found found, ChildRecord next, long term) {
         ChildRecord before = found.valid();
         return parts.rows()
-                .take(found.row(), next, term)
+                .take(
+                        found.row(),
+                        next,
+                        isByLease(before, next) && term == RowTable.ANY_TERM ? RowTable.UNLISTED : term)
                 .thenComposeAsync(
                         written -> {
                             if (!written) {
                                 return refused(before);
                             }
                             parts.rows().writes.losses().saved(next);
-                            return timer.within(
-                                            MAP_MILLIS,
-                                            parts.hints()
-                                                    .publish(
-                                                            before != null && parts.needsEntry(before) ? before : null,
-                                                            next))
+                            ChildRecord likely = before != null && parts.needsEntry(before) ? before : null;
+                            return parts.awaitMap(MAP_MILLIS, parts.publish(likely, next))
                                     .thenApplyAsync(
                                             inTime -> Outcome.of(true, next).stored(true), Runnable::run);
                         },

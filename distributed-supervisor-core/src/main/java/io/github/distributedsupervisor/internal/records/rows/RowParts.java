@@ -1,10 +1,14 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import org.jspecify.annotations.Nullable;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeFacts;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
+import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -95,16 +99,47 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
                 && context().takeovers().beginRead(this::members).getAsBoolean();
     }
 
-    /** How long the children of this node may run after the last renewal of its lease. */
-    long holdMillis() {
-        return context().takeovers().promiseMillis();
+    /** Whether another node may still run the child of this record, and a take must wait for that. */
+    boolean mayRunElsewhere(@Nullable ChildRecord record) {
+        return record != null && rules.mayRunElsewhere(record, self()) && leaseWaitMillis(record) > 0;
+    }
+
+    /** After a merge, a record with the lease of this process names it by an earlier id. */
+    private long leaseWaitMillis(ChildRecord record) {
+        ShortLeases.Own own = leases().own();
+        boolean isOwn = own != null && own.id().equals(LeasePromise.leaseOf(record));
+        return isOwn && node.hosted(record.name()) == null ? 0 : leases().waitMillis(record);
     }
 
     /** How long a dropped node may still run the child. Nobody can tell the host of an unreadable one. */
     long waitMillis(ChildRecord record) {
-        return record.unreadable() || rules.mayRunElsewhere(record, self())
-                ? context().takeovers().waitMillis(rules.holdMillis(record))
-                : 0;
+        if (!record.unreadable() && !rules.mayRunElsewhere(record, self())) {
+            return 0;
+        }
+        long byLease = leaseWaitMillis(record);
+        return LeasePromise.holdsAlone(record)
+                ? byLease
+                : Math.min(byLease, context().takeovers().waitMillis(rules.holdMillis(record)));
+    }
+
+    ShortLeases leases() {
+        return context().leases().shortLeases();
+    }
+
+    /** Copies a change into the map, unless this node is a standby, whose map nobody reads. */
+    CompletableFuture<Outcome> publish(@Nullable ChildRecord likely, ChildRecord record) {
+        return context().leases().isAdmitted()
+                        || !leases().arePermitted()
+                        || context().directory().knowsActiveNode()
+                ? hints.publish(likely, record)
+                : CompletableFuture.completedFuture(Outcome.of(false, null));
+    }
+
+    /** Completes when the map has a change, or this time is over. Does not wait for a map that may hang. */
+    CompletableFuture<?> awaitMap(long millis, CompletableFuture<?> change) {
+        return change.isDone() || leases().mapMayHang()
+                ? CompletableFuture.completedFuture(true)
+                : context().threads().timer().within(millis, change);
     }
 
     long lowestIncarnation() {

@@ -7,14 +7,12 @@ import io.github.distributedsupervisor.internal.cluster.GroupRecords;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
-import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.RecordsInMap;
 import io.github.distributedsupervisor.internal.records.Registry;
-import io.github.distributedsupervisor.internal.records.ShortTolerance;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
@@ -66,7 +64,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
 
     private long sweeps;
 
-    /** A client, or a standby that no list has named yet, changes no row. */
+    /** A client, or a standby that no list has named yet, changes no row but those of entities with short leases. */
     private volatile boolean wasListed;
 
     /**
@@ -98,7 +96,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
         this.due = new DueRows(parts, times, receipts);
         MarkedRows waiting = new MarkedRows(parts, times, RowTable.WAITING);
         MarkedRows unreadable = new MarkedRows(parts, times, RowTable.UNREADABLE);
-        this.ofHosts = new HostChanges(writes, parts.hints(), repair, sleeping, timer);
+        this.ofHosts = new HostChanges(writes, parts, repair, sleeping, timer);
         Chore.Setup chores =
                 new Chore.Setup(setup.chores(), timer, store.time(), () -> parts.isActive() && !writes.isUnavailable());
         this.repairOwn = new Chore("compare its records with the database", chores, 0, () -> {
@@ -190,6 +188,11 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
                                     : CompletableFuture.completedFuture(entry);
                         },
                         Runnable::run);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable ChildRecord> readRow(String name) {
+        return parts.rows().read(name).thenApplyAsync(row -> row.orElse(null), Runnable::run);
     }
 
     @Override
@@ -298,21 +301,6 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     }
 
     @Override
-    public @Nullable String whyNoFastFailover() {
-        return null;
-    }
-
-    @Override
-    public ChildRecord withFastFailover(ChildRecord record) {
-        return FastFailover.promised(record);
-    }
-
-    @Override
-    public ChildRecord withShortTolerance(ChildRecord record) {
-        return ShortTolerance.promised(record, parts.holdMillis());
-    }
-
-    @Override
     public long passingBytes() {
         return COPIES * parts.hints().passingBytes();
     }
@@ -359,8 +347,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     @Override
     public void letGo(ChildRecord last) {
         if (last.host() != null) {
-            parts.hints()
-                    .publish(null, last.letGo(last.revision() + RowRules.LET_GO))
+            parts.publish(null, last.letGo(last.revision() + RowRules.LET_GO))
                     .thenRunAsync(() -> parts.node().check(List.of(last.name())), Runnable::run);
         }
         repair.note(last.name());
@@ -370,7 +357,10 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     public CompletableFuture<?> erase(ChildRecord tombstone) {
         return parts.rows()
                 .delete(tombstone)
-                .thenComposeAsync(deleted -> parts.hints().drop(tombstone), Runnable::run);
+                .thenComposeAsync(
+                        deleted -> parts.awaitMap(
+                                RowAcquirer.MAP_MILLIS, parts.hints().drop(tombstone)),
+                        Runnable::run);
     }
 
     // ---- takes
@@ -384,7 +374,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
 
     @Override
     public CompletableFuture<Outcome> create(@Nullable ChildRecord previous, ChildRecord created, Condition condition) {
-        if (!wasListed) {
+        if (!wasListed && !RowAcquirer.isByLease(previous, created)) {
             return CompletableFuture.completedFuture(Outcome.of(false, previous));
         }
         CompletableFuture<Outcome> taken = write(previous, created, () -> acquirer.take(previous, created));
@@ -396,7 +386,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
 
     @Override
     public boolean mayTakeAtOnce(@Nullable ChildRecord record) {
-        return !parts.rules().mayRunElsewhere(record, parts.self()) && parts.isActive();
+        return !parts.mayRunElsewhere(record) && parts.isActive();
     }
 
     /** A suspicion takes the row, and its host could then not release the child any more. */

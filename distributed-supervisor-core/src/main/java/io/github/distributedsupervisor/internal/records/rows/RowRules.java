@@ -3,13 +3,12 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.BetweenRuns;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.FastFailover;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
-import io.github.distributedsupervisor.internal.records.ShortTolerance;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import org.jspecify.annotations.Nullable;
 
@@ -107,18 +106,15 @@ public class RowRules {
                 removes ? Math.max(update.incarnation() + 1, lowestIncarnation) : update.incarnation());
     }
 
-    /** Whether another node may still run the child of this record, and a take must wait for that. */
+    /** Whether another node may still run the child of this record, unless its short lease has ended. */
     public boolean mayRunElsewhere(@Nullable ChildRecord record, String self) {
-        return record != null
-                && record.host() != null
-                && !record.hostedBy(self)
-                && !BetweenRuns.is(record)
-                && !FastFailover.isPromised(record);
+        return record != null && record.host() != null && !record.hostedBy(self) && !BetweenRuns.is(record);
     }
 
     /** How long the host may run the child after it was dropped. Without a promise, only the wait of the list limits that. */
     public long holdMillis(ChildRecord record) {
-        return ShortTolerance.holdMillis(record).orElse(Group.FOREVER);
+        LeasePromise promise = LeasePromise.of(record);
+        return promise == null ? Group.FOREVER : promise.holdMillis();
     }
 
     /** Whether a resting entry may leave the map. */

@@ -52,12 +52,6 @@ public interface ProcessOwner {
     /** A saved state could not be read. The text says what the child does instead. */
     void stateUnreadable(RunningChild process, String why);
 
-    /**
-     * Hears before {@code onStart} whether each answer of this instance waits for a write of its own. Throws an exception when it
-     * may not start like that.
-     */
-    default void answersAfterWrites(RunningChild process, boolean fastFailover) {}
-
     /** Throws an exception when a transactional child may not start here now. */
     Transactions transactions();
 

@@ -45,4 +45,11 @@ public record ProcessServices(
         String name,
         @Nullable Observing observing,
         BooleanSupplier permit,
-        CallRules calls) {}
+        CallRules calls) {
+
+    /** The same services for children that need another lease. */
+    public ProcessServices withPermit(BooleanSupplier other) {
+        return new ProcessServices(
+                executor, timer, codec, limits, time, supervisor, node, refs, fatal, name, observing, other, calls);
+    }
+}

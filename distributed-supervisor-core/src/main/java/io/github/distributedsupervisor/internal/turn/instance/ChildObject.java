@@ -146,10 +146,6 @@ public final class ChildObject {
                 : isDurable() ? TurnRules.ChildKind.DURABLE : TurnRules.ChildKind.PLAIN;
     }
 
-    public boolean failsOverFast() {
-        return traits.fastFailover();
-    }
-
     /** Can be called on any thread. */
     public ChildClass traits() {
         return traits;

@@ -65,10 +65,6 @@ public final class OwnerLink {
         return owner().hold(process);
     }
 
-    public void answersAfterWrites(boolean fastFailover) {
-        owner().answersAfterWrites(process, fastFailover);
-    }
-
     public void setBack(String why) {
         owner().setBack(process, why);
     }

@@ -195,6 +195,16 @@ public final class Mailbox {
         return () -> later.accept(Reply.Refused.OUT_OF_ORDER);
     }
 
+    /** Refuses the messages that wait, and the rest of their sessions. Their senders look for the child again. */
+    public void returnWaiting() {
+        Consumer<Reply> waiting;
+        synchronized (this) {
+            senders.values().forEach(position -> position.sequence = -1);
+            waiting = take(each -> each.task() == null);
+        }
+        waiting.accept(Reply.Refused.NOT_HERE);
+    }
+
     /** See {@link ChildMailbox#keptAcrossRollbacks}. */
     public synchronized Object keep(Object key, Object first) {
         kept = kept.isEmpty() ? new HashMap<>(2) : kept;

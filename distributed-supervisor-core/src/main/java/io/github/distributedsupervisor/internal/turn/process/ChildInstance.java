@@ -121,7 +121,6 @@ final class ChildInstance {
             if (child.isDurable() && saved != null && parts.link().startsFromStore()) {
                 turns.commits.beginWith(state.asRestored(saved));
             }
-            parts.link().answersAfterWrites(child.failsOverFast());
         });
     }
 

@@ -203,6 +203,11 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             return true;
         }
         Delivery delivery = turns.commits.held.areTooLarge() ? null : mailbox.poll();
+        // asked again, because a call that came during a pause of this thread may follow a change by a successor
+        if (delivery != null && !services.permit().getAsBoolean()) {
+            mailbox.putBack(delivery);
+            return false;
+        }
         if (delivery != null) {
             long now = services.time().nanos();
             if (delivery.isExpired(now)) { // the caller has stopped waiting, or is about to

@@ -278,7 +278,7 @@ public final class BackgroundWork {
             return;
         }
         SharedCommit commit =
-                new SharedCommit(waiting.stream().map(Unsaved::saving).toList(), !waiting.equals(Set.of(NOBODY)));
+                new SharedCommit(waiting.stream().map(Unsaved::saving).toList());
         if (possible) {
             turns.take(commit);
         } else {
@@ -302,8 +302,7 @@ public final class BackgroundWork {
     }
 
     /** A turn without code, which commits the changes of the steps before it. */
-    private record SharedCommit(List<Consumer<@Nullable Throwable>> waiters, boolean showsState)
-            implements Work, HeldAnswers.Answer {
+    private record SharedCommit(List<Consumer<@Nullable Throwable>> waiters) implements Work, HeldAnswers.Answer {
 
         @Override
         public @Nullable Object run() {

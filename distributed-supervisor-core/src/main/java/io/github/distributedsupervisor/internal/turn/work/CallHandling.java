@@ -391,11 +391,6 @@ public final class CallHandling {
         }
 
         @Override
-        public boolean showsState() {
-            return reply != null && task == null;
-        }
-
-        @Override
         public HeldAnswers.@Nullable Answer answer() {
             Reply ready = reply;
             if (ready == null) {
