@@ -94,11 +94,11 @@ public final class CoordinatorAssembly {
         Assignments assignments = new Assignments(context, host, claims, checks, arrivals);
         Moves moves = new Moves(context, host, checks, arrivals);
         Coordinator coordinator = new Coordinator(context, types, records, host, claims, taken, assignments, checks);
-                ChildDifferences differences = new ChildDifferences(host, directory);
+        ChildDifferences differences = new ChildDifferences(host, directory);
         Auditor auditor = new Auditor(context, differences, checks);
         LostNodes lost = new LostNodes(time, guard);
         PoisonRecords poisonRecords = new PoisonRecords(context.claims(), host.events, lost::nameOf, time);
-DirectPath direct = new DirectPath(context, host, types, records, claims, coordinator, poisonRecords);
+        DirectPath direct = new DirectPath(context, host, types, records, claims, coordinator, poisonRecords);
         OpenRequests open = new OpenRequests(threads);
         RecordRepair repair = host.newRecordRepair(context);
         ActionRunner runner =

@@ -55,8 +55,9 @@ public final class DirectPath {
             ChildTypes types,
             CoordinatedRecords records,
             Claims claims,
-            Coordinator coordinator, PoisonRecords poison) {
-this.poison = poison;
+            Coordinator coordinator,
+            PoisonRecords poison) {
+        this.poison = poison;
         this.context = context;
         this.directory = context.directory();
         this.leases = context.leases().shortLeases();
@@ -166,7 +167,7 @@ this.poison = poison;
             return;
         }
         ChildRecord suspected = poison.suspected(row, ranMillis);
-if (DirectRules.isSuspect(suspected)) {
+        if (DirectRules.isSuspect(suspected)) {
             records.write(row, suspected, written -> replyTo.accept(LEFT));
         } else {
             take(request, row, suspected, replyTo);

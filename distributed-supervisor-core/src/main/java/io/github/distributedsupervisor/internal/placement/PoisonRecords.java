@@ -30,7 +30,10 @@ public record PoisonRecords(RecordClaims records, ChildEvents events, UnaryOpera
      */
     void suspect(ChildRecord record, long ranMillis, Runnable then) {
         ChildRecord suspected = suspected(record, ranMillis);
-        LOG.info("child '{}' may have killed its node and starts on another one: {}", record.name(), deathOf(record, ranMillis));
+        LOG.info(
+                "child '{}' may have killed its node and starts on another one: {}",
+                record.name(),
+                deathOf(record, ranMillis));
         records.compareAndSet(record, suspected, Condition.hostIsGone(record))
                 .whenCompleteAsync((outcome, unknown) -> then.run(), Runnable::run);
     }

@@ -188,7 +188,8 @@ final class ShortLeaseKeeper {
                 times.endMillis(),
                 guard.setup.id(),
                 context.directory().self(),
-                leases.wishes.next(time.millis()));
+ false,
+               leases.wishes.next(time.millis()));
         Set<String> known = leases.watch.beginRead();
         Lease.Moment sent = own.lease().now();
         call(() -> before == null ? store.begin(row) : store.renew(row), reading -> {

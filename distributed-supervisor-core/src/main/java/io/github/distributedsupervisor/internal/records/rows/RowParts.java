@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
-import org.jspecify.annotations.Nullable;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What the parts of {@link RowRecords} work with. */
 record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode node, Time time, long sweepMillis) {
