@@ -8,12 +8,15 @@ cd "$work"
 wrong=0
 
 check() {
-  local expected=$1 result=incomplete
+  local expected=$1 result=incomplete build=-DSAFETY search=()
   shift
+  if grep -q '^never' model.pml; then # a model of progress: look for a fair run that never makes it
+    build=-DNFAIR=3 search=(-a -f)
+  fi
   spin -o2 "${@/#/-D}" -a model.pml
-  gcc -O0 -w -DSAFETY -DNOREDUCE -DMEMLIM=3000 -o pan pan.c
-  ./pan -m300000 -w23 -n > out || true
-  if grep -q 'assertion violated' out; then
+  gcc -O0 -w "$build" -DNOREDUCE -DMEMLIM=3000 -o pan pan.c
+  ./pan "${search[@]}" -m300000 -w23 -n > out || true
+  if grep -qE 'assertion violated|acceptance cycle [(]' out; then
     result=fails
   elif grep -q 'errors: 0' out && ! grep -qE 'too small|not completed' out; then
     result=holds
@@ -28,8 +31,6 @@ check holds N=3 SILENCE=1
 check fails N=2 NO_REST               # a standby does not add the rest of the tolerance
 check fails N=2 NO_REMAINDER          # a later change does not pass on what is left of the wait
 check fails SILENCE=1 STANDBY_FORGETS # only the next standby does not
-check holds N=2 ENTITIES
-check fails N=2 ENTITIES SHORT_TOLERANCE=5 # entities stop one lease later
 
 cp "$models/durable-children.pml" model.pml
 check holds STEPS=3
@@ -72,12 +73,66 @@ check fails ENTRY_CONTENT             # a take continues from the entry of a chi
 check fails LET_GO=1                  # that entry has the revision of a late commit
 check fails READ_FROM_MEMORY          # a child that may be taken at once answers a read without its row
 
-cp "$models/fast-failover.pml" model.pml
+cp "$models/short-lease.pml" model.pml
+check holds TAKES=3 CHANGES=2
+check holds RESTORES=1
+check fails NO_CHECK                   # a turn begins although the lease has lapsed
+check fails CHECK_FIRST                # the host checks the lease before it takes the call
+check fails LEASE_FROM_ANSWER          # the lease counts from after the statement
+check fails NO_STANDING_STILL          # a row is deleted without a wait
+check fails STILL_FROM_QUESTION        # the wait counts from before the read that showed the counter
+check fails ANY_COUNTER                # the deletion does not demand the same counter
+check fails COUNTS_ON                  # the watcher does not count anew after a crash of the database
+check fails WITHDRAWS_FIRST            # a process deletes its own row while turns still begin
+check fails SAME_ID                    # it inserts an id again
+check fails KEEPS_ENTITIES             # its entities go on under the next id
+check fails EARLIER_READ               # a lease counts as ended by a read that began before its id was seen
+check fails CLAIM_WITHOUT_LEASE        # a claim names an id that has no row yet
+check fails EARLIER_ID                 # a claim under an earlier id starts the entity
+check fails START_WITHOUT_LEASE        # or one whose lease has lapsed
+check fails NO_FENCE                   # a commit does not demand the revision
+check fails BLIND_TAKE                 # nor does a take
+check fails RESTORES=1 IGNORES_RESTORE # a process keeps its id when the database has gone back
+
+cp "$models/wishes.pml" model.pml
+check holds FAULTS=1
+check fails FAULTS=0 NO_LIMIT          # the holder goes on while it has calls
+check fails FAULTS=0 TIME_ALONE        # it gives the entity away before one call has run
+check fails FAULTS=0 NO_NOTE           # it does not note the asker in the row
+check fails FAULTS=0 IDLE_WITHOUT_NOTE # or not when the entity is idle
+check fails FAULTS=0 FIXED_ORDER       # the highest id always comes first
+check fails FAULTS=0 WISH_FOR_HOLDER   # a wish counts only for the holder that it names
+check fails NOTE_STAYS                 # a note counts although its wish has ended
+check fails NEEDS_INSTANCE             # a holder without an instance does not release the row
+
+cp "$models/calls-under-way.pml" model.pml
+check holds SESSIONS=4 CLAIMS=4
+check fails REPEATS_PLAIN # a plain call is repeated at the new host
+check fails PASSES_PLAIN  # a later message does not wait behind it
+check fails ANY_CLAIM     # a later claim accepts an envelope that was sent to an earlier one
+check fails RETURNS_ONE   # a lapse returns one call, and those behind it run
+check fails SESSION_STAYS # or those that are still on their way
+
+cp "$models/listeners.pml" model.pml
 check holds PLAIN
-check fails READ_FROM_MEMORY          # a turn that changes nothing is answered without a save
-check fails EARLIER_SAVE              # or with a save that has begun before it
-check fails MAP_CONFIRMS              # or, in an outage, without the row
-check fails PROMISE_STAYS             # a host whose class lacks fastFailover keeps the promise of an earlier one
+check fails NO_INTERRUPT   # methods run on without a renewal
+check fails NODE_LEASE     # heartbeats and agreements prolong their time
+check fails BEFORE_THE_END # the taker waits, but the lease has not ended
+check fails NO_WAIT        # it takes as soon as the lease has ended
+check fails FROM_COUNTER   # it waits from the last counter that it has seen
+
+cp "$models/old-nodes.pml" model.pml
+check holds PLAIN
+check fails COUNTS_BESIDE_OLD    # the renewal of an unlisted process counts although the list has an old node
+check fails COUNTS_WHEN_EMPTY    # or no node
+check fails NO_WAIT_FOR_OLD      # the first old node is added without a wait
+check fails NO_WAIT_WHEN_EMPTY   # the list is left empty without one
+check fails ONLY_IF_KNOWN        # a node writes these waits only if it knows of another process
+check fails NO_REMAINDER         # it does not pass them on
+check fails NEW_NODES_WAIT       # new nodes obey the wait of an empty list, which delays each restart
+check fails GOES_ON              # entities go on after a lapse outside the list, whatever lists came between
+check fails LEAVES_WITH_LEASE    # a node keeps its lease when it leaves the list
+check fails LISTED_WHILE_LEAVING # or gets a new one while the list still names it
 
 cp "$models/messages.pml" model.pml
 check holds PLAIN

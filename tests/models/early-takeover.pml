@@ -2,7 +2,6 @@
  * A standby replaces a marked list before the outage tolerance is over. Run ./check.sh.
  *
  * Checked: when a listed side has ended its wait, and so may take children that have a host, no other side has a lease.
- * With ENTITIES: when it has ended its short wait, the entities of each other side have stopped.
  *
  * A side is a sole replica, or nodes that agree with each other. The list names one side or none. No step is forced, so
  * crashes, pauses and outages are included. A change of the list commits at any later time, and its author is not told.
@@ -33,18 +32,6 @@ byte term = 1, owner, rowWait;
 /* the sides; lease, tolerance and wait count down */
 bool current[N], listed[N];
 byte lease[N], tolerance[N], wait[N];
-
-/* how long a side's entities may still run, and its wait for those of others; both count down */
-byte entities[N], shortWait[N];
-#ifndef ENTITIES
-#define SHORT_TOLERANCE 0
-#define SHORT_WAIT 0
-#else
-#ifndef SHORT_TOLERANCE
-#define SHORT_TOLERANCE (SILENCE + LEASE) /* ShortLease, with the time that the stop takes */
-#endif
-#define SHORT_WAIT (rowWait > HOLD -> HOLD : rowWait) /* GroupRules.waitMillis */
-#endif
 
 /* To save states, one standby watches and one change is under way. A rival's change would fail. */
 byte watcher = NOBODY, still, author = NOBODY, nextOwner, nextWait;
@@ -78,12 +65,11 @@ inline propose(who, drops, early) {
 active [N] proctype side() {
   do
   /* GroupGuard.learn: the wait of the row replaces the one before */
-  :: d_step { !current[me] -> current[me] = true; wait[me] = rowWait; shortWait[me] = SHORT_WAIT;
+  :: d_step { !current[me] -> current[me] = true; wait[me] = rowWait;
        if :: owner == me -> listed[me] = true :: else -> resign() fi }
 
   /* a beat, and an agreement without the database */
-  :: d_step { listed[me] && current[me] -> lease[me] = LEASE; tolerance[me] = TOLERANCE;
-       entities[me] = SHORT_TOLERANCE; unwatch();
+  :: d_step { listed[me] && current[me] -> lease[me] = LEASE; tolerance[me] = TOLERANCE; unwatch();
        if :: ifStill -> endChange() :: else fi }
   :: d_step { listed[me] && tolerance[me] > 0 -> lease[me] = LEASE }
 
@@ -99,19 +85,15 @@ active [N] proctype side() {
   /* a take from a host; its statement demands the term */
   :: d_step { listed[me] && current[me] && wait[me] == 0 ->
        alone = true; EACH { alone = alone && (k == me || lease[k] == 0) }; assert(alone) }
-#ifdef ENTITIES
-  :: d_step { listed[me] && current[me] && shortWait[me] == 0 ->
-       alone = true; EACH { alone = alone && (k == me || lease[k] == 0 || entities[k] == 0) }; assert(alone) }
-#endif
   od
 }
 
 active proctype world() {
   do
   :: d_step { author != NOBODY -> term++; owner = nextOwner; rowWait = nextWait;
-       EACH { current[k] = false; wait[k] = 0; shortWait[k] = 0 }; /* nobody uses the wait of an earlier term */
+       EACH { current[k] = false; wait[k] = 0 }; /* nobody uses the wait of an earlier term */
        endChange(); unwatch() }
-  :: d_step { EACH { DOWN(lease[k]); DOWN(tolerance[k]); DOWN(wait[k]); DOWN(entities[k]); DOWN(shortWait[k]) };
+  :: d_step { EACH { DOWN(lease[k]); DOWN(tolerance[k]); DOWN(wait[k]) };
        still = still + (watcher != NOBODY && still < TOLERANCE) }
   od
 }

@@ -154,7 +154,7 @@ end:
   :: d_step { save[h].revision && lock == FREE && saveHolds -> write }
   :: d_step { saving[h] && lock == FREE && saveHolds -> write; copy(own[h], save[h]); saving[h] = 0 }
 
-  /* with fastFailover, a turn without a transaction is answered only if its save could change the row */
+  /* without a lease, only the row can tell that a read is current; short-lease.pml shows how a lease replaces that */
   :: d_step { step[h] == idle && mayAnswer -> fresh = (memory[h] == tables); assert(fresh) }
   od
 }
