@@ -65,7 +65,7 @@ class ChildWriterTest implements RecordSaves, ChildWriter.Listener {
                 new ChildWriter.Services(
                         this,
                         new Confirmations(this, () -> CompletableFuture.completedFuture(null), timer),
-                        new ChildCatalog(new HostLinks(new BackLinks(), Set.of(), Set.of(), Set.of()), this::sleeping),
+                        new ChildCatalog(new HostLinks(new BackLinks(), Set.of(), Map.of()), this::sleeping),
                         timer.on(control::add),
                         Time.SYSTEM,
                         this));

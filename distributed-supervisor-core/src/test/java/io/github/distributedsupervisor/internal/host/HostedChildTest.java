@@ -39,6 +39,7 @@ class HostedChildTest {
                 QuietOwner.maker(new Child() {}));
         return new HostedChild(
                 new ChildWriter(ChildRecord.create(spec, null, "node", UUID.randomUUID(), 0), null),
+                null,
                 StartReason.FIRST,
                 mailbox,
                 process);

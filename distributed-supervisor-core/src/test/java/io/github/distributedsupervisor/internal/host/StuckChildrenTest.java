@@ -59,7 +59,7 @@ class StuckChildrenTest {
         ProcessServices services = QuietOwner.services(threads, threads, error -> {}, () -> true);
         ChildProcess process = new ChildProcess("child", 1, mailbox, services, QuietOwner.maker(new Waiting()));
         process.start(null, Shutdown.infinity(), new Owner());
-        return new HostedChild(new ChildWriter(record, null), StartReason.FIRST, mailbox, process);
+        return new HostedChild(new ChildWriter(record, null), null, StartReason.FIRST, mailbox, process);
     }
 
     private final class Waiting implements Child {
@@ -126,7 +126,7 @@ class StuckChildrenTest {
                 new Class<?>[] {RunningChild.class},
                 (proxy, method, arguments) ->
                         method.getName().equals("isListener") ? true : method.invoke(child.process(), arguments));
-        HostedChild listener = new HostedChild(child.writer, StartReason.FIRST, child.mailbox, process);
+        HostedChild listener = new HostedChild(child.writer, null, StartReason.FIRST, child.mailbox, process);
         Logger logger = (Logger) LoggerFactory.getLogger(StuckChildren.class);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();

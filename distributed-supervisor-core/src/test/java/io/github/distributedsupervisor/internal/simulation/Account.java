@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 class Account implements Child, Stateful<Long>, AccountCalls, AccountMessages {
 
     /** Begins with an on-demand type. */
-    static final String NAME = SimulatedClients.TYPE + ":account";
+    static final String NAME = SimulatedClients.ENTITY_TYPE + ":account";
 
     static final String REMINDER = "interest";
 
@@ -66,26 +66,7 @@ class Account implements Child, Stateful<Long>, AccountCalls, AccountMessages {
         }
     }
 
-    @Durable(fastFailover = true)
-    static final class Fast extends Account {
-        Fast(Simulation simulation, SimulatedProcess process, Turn first) {
-            super(simulation, process, first);
-        }
-    }
-
-    @Durable(transactional = true, fastFailover = true)
-    static final class FastTransactional extends Account {
-        FastTransactional(Simulation simulation, SimulatedProcess process, Turn first) {
-            super(simulation, process, first);
-        }
-    }
-
     static Account of(Simulation simulation, SimulatedProcess process, Turn first) {
-        if (process.node().hasFastFailover()) {
-            return simulation.transactional
-                    ? new FastTransactional(simulation, process, first)
-                    : new Fast(simulation, process, first);
-        }
         return simulation.transactional
                 ? new Transactional(simulation, process, first)
                 : new Account(simulation, process, first);

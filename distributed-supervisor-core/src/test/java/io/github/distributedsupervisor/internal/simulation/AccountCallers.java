@@ -42,8 +42,8 @@ final class AccountCallers {
     private static final ChildTypes TYPES = new ChildTypes(
             Map.of(),
             Map.of(
-                    SimulatedClients.TYPE,
-                    ChildSpec.of(SimulatedClients.TYPE)
+                    SimulatedClients.ENTITY_TYPE,
+                    ChildSpec.of(SimulatedClients.ENTITY_TYPE)
                             .shutdown(Shutdown.infinity())
                             .passivateAfter(Duration.ofMillis(300))
                             .expireAfter(Duration.ofMillis(2_500))),
@@ -66,7 +66,7 @@ final class AccountCallers {
 
     void begin(long until) {
         call(until);
-        if (simulation.fastFailover) {
+        if (simulation.mode == Mode.ROWS) {
             readOften(until);
         }
     }
@@ -283,6 +283,8 @@ final class AccountCallers {
                 node.authority()::isCutOff,
                 node.host()::confirmation,
                 (name, creates) -> wake.apply(new ChildRequest.Wake(name, creates)),
+                node.parts().direct()::wake,
+                node.authority().shortLeases(),
                 node.threads().timer(),
                 AccountProcess.RULES.contexts().tenants(),
                 Runnable::run);

@@ -45,7 +45,7 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
                 error -> {},
                 node.process(),
                 null,
-                node::mayRun,
+                this::mayRun,
                 RULES);
         this.instance = new SteppedInstance(this, mailbox, services, this, rest -> node.after(0, rest));
     }
@@ -76,15 +76,6 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     @Nullable
     Throwable failureOfStart() {
         return failureOfStart;
-    }
-
-    @Override
-    boolean isReplacedEarly() {
-        if (!node().hasFastFailover()) {
-            return false;
-        }
-        ChildRecord row = simulation.database.recordOf(name());
-        return row == null || !row.hostedBy(node().id());
     }
 
     @Override

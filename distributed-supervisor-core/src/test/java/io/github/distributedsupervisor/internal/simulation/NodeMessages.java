@@ -27,10 +27,10 @@ final class NodeMessages implements MemberListener {
 
     /** A hint asks only whether the type is known, and starts on demand. */
     private static final ChildTypes TYPES = new ChildTypes(
-            Map.of(SimulatedClients.TYPE, arguments -> {
+            Map.of(SimulatedClients.ENTITY_TYPE, arguments -> {
                 throw new UnsupportedOperationException();
             }),
-            Map.of(SimulatedClients.TYPE, ChildSpec.of(SimulatedClients.TYPE)),
+            Map.of(SimulatedClients.ENTITY_TYPE, ChildSpec.of(SimulatedClients.ENTITY_TYPE)),
             Account.CODEC,
             SizeLimits.NONE,
             SimulatedClients.OFTEN);
@@ -73,7 +73,8 @@ final class NodeMessages implements MemberListener {
                 table,
                 office,
                 null);
-        account = new MessageSender(parts, Duration.ZERO).to(SimulatedClients.TYPE, "account", AccountMessages.class);
+        account = new MessageSender(parts, Duration.ZERO)
+                .to(SimulatedClients.ENTITY_TYPE, "account", AccountMessages.class);
     }
 
     /** Sends a message in the current transaction. Returns false when the node cannot reach the database. */

@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.placement.decisions.Placement;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -198,7 +199,7 @@ final class Referee {
         for (List<SimulatedProcess> each : alive.values()) {
             for (SimulatedProcess process : each) {
                 check(
-                        process.node() != node || process.isToldToStop(),
+                        process.node() != node || process.isToldToStop() || process.isHeldAs(LeasePromise.Kind.ENTITY),
                         () -> "was not told to stop when its node had lost its lease: " + process);
             }
         }
@@ -209,7 +210,7 @@ final class Referee {
         SimulatedNode node = process.node();
         check(
                 simulation.mode != Mode.ROWS
-                        || node.stopsEarly(process.name())
+                        || process.lease() != null
                         || node.leasesLost() > 0
                         || node.leaseIsOver()
                         || node.merging(),

@@ -57,7 +57,7 @@ final class RowScript {
     /** A child that prefers this node, and sleeps after this time unless that is 0. */
     static StoredSpec spec(String name, SimulatedNode node, long sleepMillis) {
         return new StoredSpec(
-                SimulatedClients.TYPE,
+                SimulatedClients.typeOf(name),
                 name,
                 new byte[0],
                 Restart.PERMANENT,

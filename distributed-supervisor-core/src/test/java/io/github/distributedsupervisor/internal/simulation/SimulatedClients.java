@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Schedule.Missed;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.records.StoredSpec.PlannedRun;
 import io.github.distributedsupervisor.internal.transport.NodeReply.Status;
@@ -14,6 +15,7 @@ import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildReque
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +31,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedClients {
 
-    static final String TYPE = "type";
+    /** Stands for workers and jobs. */
+    static final String TYPE = "plain";
+
+    static final String ENTITY_TYPE = "type";
+    static final String LISTENER_TYPE = "listener";
+    /** Stands for workers with {@code fastFailover}. */
+    static final String FAST_TYPE = "fast";
+
+    static final List<String> TYPES = List.of(TYPE, ENTITY_TYPE, LISTENER_TYPE, FAST_TYPE);
+    static final Map<String, LeasePromise.Kind> LEASED = Map.of(
+            ENTITY_TYPE,
+            LeasePromise.Kind.ENTITY,
+            LISTENER_TYPE,
+            LeasePromise.Kind.LISTENER,
+            FAST_TYPE,
+            LeasePromise.Kind.WORKER);
+
     static final RestartIntensity OFTEN = new RestartIntensity(RestartIntensity.MOST, Duration.ofSeconds(1));
     static final int CHILDREN = 10;
     /** Goes into quarantine at its second crash. */
@@ -203,7 +221,7 @@ final class SimulatedClients {
         PlannedRun beat =
                 naps ? new PlannedRun("beat", Duration.ofMillis(RARELY).toString(), Missed.ONCE, 0, null) : BEAT;
         StoredSpec spec = new StoredSpec(
-                TYPE,
+                name.equals(DURABLE) && simulation.fastFailover ? FAST_TYPE : typeOf(name),
                 name,
                 new byte[0],
                 restart,
@@ -226,9 +244,11 @@ final class SimulatedClients {
         return name.equals(ENTITY) || name.equals(NAPPER);
     }
 
-    /** Whether a child stands for an entity or a listener. The others stand for workers and jobs. */
-    static boolean hasShortTolerance(String name) {
-        return name.equals(ENTITY) || name.equals(FRAGILE) || name.equals(POISON) || name.equals(Account.NAME);
+    static String typeOf(String name) {
+        if (name.contains(":")) {
+            return name.substring(0, name.indexOf(':'));
+        }
+        return name.equals(ENTITY) || name.equals(POISON) ? ENTITY_TYPE : name.equals(FRAGILE) ? LISTENER_TYPE : TYPE;
     }
 
     /** Whether a child gets messages. The many children of a stampede get none. */

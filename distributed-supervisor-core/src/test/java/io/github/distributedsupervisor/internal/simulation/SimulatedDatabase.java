@@ -20,6 +20,7 @@ final class SimulatedDatabase extends MemoryRows.Tables {
 
     private final Simulation simulation;
     private final Set<SimulatedNode> cutOff = new HashSet<>();
+    private long leaseIds;
     private boolean wentBack;
     private boolean onServer;
     private MemoryRows.Tables receiptsAsSeen = this;
@@ -29,6 +30,10 @@ final class SimulatedDatabase extends MemoryRows.Tables {
 
     SimulatedDatabase(Simulation simulation) {
         this.simulation = simulation;
+    }
+
+    String newLeaseId() {
+        return Long.toHexString(simulation.random.nextInt(15) + 1) + Long.toHexString(++leaseIds);
     }
 
     Group row() {

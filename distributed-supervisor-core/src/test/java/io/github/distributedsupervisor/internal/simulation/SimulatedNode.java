@@ -26,6 +26,7 @@ import io.github.distributedsupervisor.internal.placement.TakenNames;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.PlainMapAccess;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -42,11 +43,13 @@ import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One process of the simulated cluster. It gets a new member id when its cluster merges into a larger one. */
@@ -57,9 +60,9 @@ final class SimulatedNode {
     private static final Duration DRAIN = Duration.ofSeconds(20);
     private static final EventDispatcher NOBODY_LISTENS = new EventDispatcher(List.of(), Thread::new);
     private static final ChildTypes TYPES = new ChildTypes(
-            Map.of(SimulatedClients.TYPE, arguments -> {
+            SimulatedClients.TYPES.stream().collect(Collectors.toMap(type -> type, type -> arguments -> {
                 throw new UnsupportedOperationException();
-            }),
+            })),
             Map.of(),
             new PlainCodec(),
             SizeLimits.NONE,
@@ -108,7 +111,7 @@ final class SimulatedNode {
     private final NodeDirectory directory;
     private final WeakHost host;
     final BackLinks links = new BackLinks();
-    final HostLinks hostLinks = new WeakHostLinks();
+    final HostLinks hostLinks;
     final NodeMessages messages;
     final SimulatedLocks locks;
     private final NodeParts parts;
@@ -145,6 +148,7 @@ final class SimulatedNode {
         Settings settings = settings(lease, simulation.asIfLarge);
         this.simulation = simulation;
         this.clock = clock;
+        this.hostLinks = new WeakHostLinks();
         this.locks = new SimulatedLocks(this, simulation);
         takeNewId();
         this.hazelcast = new SimulatedHazelcast(this, simulation);
@@ -240,7 +244,7 @@ final class SimulatedNode {
     private final class WeakHostLinks extends HostLinks {
 
         WeakHostLinks() {
-            super(links, Set.of(), Set.of(), Set.of());
+            super(links, Set.of(), leasedTypes());
         }
 
         @Override
@@ -254,17 +258,14 @@ final class SimulatedNode {
         public boolean announcesRuns(ChildRecord record) {
             return record.name().equals(SimulatedClients.ANNOUNCING);
         }
+    }
 
-        @Override
-        public boolean hasShortTolerance(ChildRecord record) {
-            return stopsEarly(record.name());
+    private Map<String, LeasePromise.Kind> leasedTypes() {
+        Map<String, LeasePromise.Kind> kinds = new HashMap<>(SimulatedClients.LEASED);
+        if (number % 4 == 3) {
+            kinds.remove(SimulatedClients.FAST_TYPE); // as in a deployment without fastFailover
         }
-
-        /** Some nodes know the class only when they have made the object. */
-        @Override
-        public boolean failsOverFast(ChildRecord record) {
-            return record.name().equals(Account.NAME) && hasFastFailover() && number % 4 != 2;
-        }
+        return kinds;
     }
 
     private StoreSetup storeSetup(SimulatedDatabase.Client client) {
@@ -295,6 +296,10 @@ final class SimulatedNode {
                 GroupSetup setup = new GroupSetup(
                         groupId(),
                         database,
+                        new GroupSetup.Leases(
+                                new SimulatedLeases(this, simulation, database),
+                                simulation.database::newLeaseId,
+                                addresses -> {}),
                         rows,
                         simulation.databaseFaults.successors(),
                         tolerance,
@@ -316,7 +321,7 @@ final class SimulatedNode {
 
     /** The id in the list of the database. */
     String groupId() {
-        return process() + "@" + process();
+        return process() + GroupSetup.WITH_SHORT_LEASE + process();
     }
 
     /** Whether its process has ended. */
@@ -334,11 +339,6 @@ final class SimulatedNode {
 
     int number() {
         return number;
-    }
-
-    /** Whether its class of the account has that. Each fourth node is from a deployment without it. */
-    boolean hasFastFailover() {
-        return simulation.fastFailover && number % 4 != 3;
     }
 
     /** The name of the process, which never changes. */
@@ -478,17 +478,8 @@ final class SimulatedNode {
                 && (database == null || simulation.database.row().lists(groupId()));
     }
 
-    /** Whether the child has the short tolerance here. */
-    boolean stopsEarly(String child) {
-        return simulation.mode == Mode.ROWS && SimulatedClients.hasShortTolerance(child);
-    }
-
     boolean mayRun() {
         return guard.holds() || !simulation.uses(Mitigation.LEASE_CHECK);
-    }
-
-    boolean mayRun(String child) {
-        return stopsEarly(child) ? guard.holdsShort() : mayRun();
     }
 
     /** Whether it is paused, or has not had the two rounds since in which it stops such children. */

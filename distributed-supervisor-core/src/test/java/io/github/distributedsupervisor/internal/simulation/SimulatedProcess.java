@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
 import io.github.distributedsupervisor.internal.turn.hosting.Confirmation;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessOwner;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,8 @@ class SimulatedProcess implements RunningChild {
     private final UUID start;
     private final SimulatedNode node;
     private final Simulation simulation;
+    private final @Nullable LeasePromise promise;
+    private final BooleanSupplier permit;
     private long incarnation;
     private boolean waiting;
     private boolean begun;
@@ -55,6 +59,8 @@ class SimulatedProcess implements RunningChild {
         this.start = record.startId();
         this.period = record.spec().passivateMillis() > 0 ? SimulatedClients.RARELY : Referee.PERIOD;
         this.incarnation = record.incarnation();
+        this.promise = LeasePromise.of(record);
+        this.permit = node.authority().permitOf(record);
         this.node = node;
         this.simulation = simulation;
     }
@@ -96,8 +102,27 @@ class SimulatedProcess implements RunningChild {
                 && !over
                 && !onlyEnds
                 && (node.running() || node.works())
-                && !(node.stopsEarly(name) && node.mayHaveOverslept() && !node.mayRun(name))
-                && (simulation.uses(Mitigation.LEASE_CHECK) ? !node.leaseIsOver() : !node.paused());
+                && !(promise != null && node.mayHaveOverslept() && !mayRun())
+                && (isHeldAs(LeasePromise.Kind.ENTITY)
+                        || (simulation.uses(Mitigation.LEASE_CHECK) ? !node.leaseIsOver() : !node.paused()));
+    }
+
+    final boolean mayRun() {
+        return permit.getAsBoolean() || !simulation.uses(Mitigation.LEASE_CHECK);
+    }
+
+    /** The id of the short lease that holds it; null if none does. */
+    final @Nullable String lease() {
+        return promise == null ? null : promise.lease();
+    }
+
+    final boolean isHeldAs(LeasePromise.Kind kind) {
+        return promise != null && promise.kind() == kind;
+    }
+
+    @Override
+    public boolean isListener() {
+        return isHeldAs(LeasePromise.Kind.LISTENER);
     }
 
     @Override
@@ -115,9 +140,9 @@ class SimulatedProcess implements RunningChild {
         return actsOnlyInRuns() && simulation.now() >= runsUntil;
     }
 
-    /** Whether it has {@code fastFailover} and has lost its row, so that it may act beside its successor. */
-    boolean isReplacedEarly() {
-        return false;
+    /** Whether it may begin no turn any more, so that its successor need not wait for its end. */
+    final boolean isReplacedEarly() {
+        return promise != null && !isListener() && !simulation.database.leases.containsKey(promise.lease());
     }
 
     /** The time between two runs of its schedule. */
@@ -155,7 +180,7 @@ class SimulatedProcess implements RunningChild {
         if (stopping || over) {
             return;
         }
-        waiting = !node.mayRun(name());
+        waiting = !mayRun();
         if (waiting) {
             return;
         }
@@ -209,7 +234,7 @@ class SimulatedProcess implements RunningChild {
             whenFree(this::handle);
             return;
         }
-        waiting = !node.mayRun(name());
+        waiting = !mayRun();
         if (!waiting) {
             handleMessage();
         }
@@ -406,7 +431,7 @@ class SimulatedProcess implements RunningChild {
             if (over || stopping || endsSoon) {
                 return; // the next instance does this run
             }
-            if (isBusy() || !node.mayRun(name())) {
+            if (isBusy() || !mayRun()) {
                 node.after(20, () -> run(run));
             } else {
                 runNow(run);

@@ -20,6 +20,7 @@ final class SimulatedThread extends AbstractExecutorService implements Scheduled
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private boolean awake;
     private boolean refusesNext;
+    private long nextDelay;
 
     SimulatedThread(SimulatedNode node, Simulation simulation) {
         this.node = node;
@@ -32,8 +33,18 @@ final class SimulatedThread extends AbstractExecutorService implements Scheduled
             refusesNext = false;
             throw new OutOfMemoryError("simulated");
         }
-        tasks.add(task);
-        wake(0);
+        if (nextDelay > 0) {
+            simulation.after(nextDelay, () -> execute(task));
+            nextDelay = 0;
+        } else {
+            tasks.add(task);
+            wake(0);
+        }
+    }
+
+    /** Lets the next task arrive late, like a slow answer. The others do not wait for it. */
+    void delayNextTask(long millis) {
+        nextDelay = millis;
     }
 
     void refuseNextTask() {

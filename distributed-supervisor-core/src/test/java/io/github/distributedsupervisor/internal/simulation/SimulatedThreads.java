@@ -39,6 +39,10 @@ final class SimulatedThreads implements Threads {
         return byRole.get("reconcile");
     }
 
+    SimulatedThread of(String role) {
+        return byRole.get(role);
+    }
+
     SimulatedThread group() {
         return byRole.get("group");
     }

@@ -92,7 +92,7 @@ final class Simulation {
     /** Whether the account is transactional. */
     final boolean transactional;
 
-    /** Whether the account has {@code fastFailover} on most nodes, and is also read. */
+    /** Whether the durable worker has {@code fastFailover} on most nodes. */
     final boolean fastFailover;
 
     final SimulatedTable table = new SimulatedTable(this);
@@ -179,9 +179,7 @@ final class Simulation {
         this.off = off;
         this.transactional =
                 mode == Mode.ROWS && Math.abs(seed) / 10 % 2 == 1 && Mitigation.OF_TRANSACTIONS.containsAll(off);
-        this.fastFailover = mode == Mode.ROWS
-                && Math.abs(seed) / 20 % 2 == 1
-                && Set.of(Mitigation.READ_WRITES).containsAll(off);
+        this.fastFailover = mode == Mode.ROWS && Math.abs(seed) / 20 % 2 == 1;
         this.traced = traced;
         this.network = new SimulatedNetwork(this);
         this.grid = new SimulatedGrid(this);

@@ -214,7 +214,7 @@ class ToleranceRulesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SHORT_TOLERANCE_ENDS", "SILENCE_AGES", "EARLY_IF_PROMISED"})
+    @EnumSource(names = {"EARLY_IF_PROMISED"})
     void standbyTakesEntitiesEarlyAndWorkersLate(Mitigation rule) {
         needs(rule, "two instances", script -> {
             SimulatedNode host = hostOfEntityAndWorker(script);
@@ -320,21 +320,6 @@ class ToleranceRulesTest {
             script.run(TOLERANCE);
 
             assertThat(nodeOf(script, ENTITY)).isNotSameAs(host);
-        });
-    }
-
-    @Test
-    void entitiesRunOnWhileAnotherNodeBeats() {
-        needs(Mitigation.SILENCE_TOLD, "the entity", script -> {
-            SimulatedNode host = hostOfEntityAndWorker(script);
-            script.add();
-
-            script.database.cutOff(host);
-            script.run(2 * TOLERANCE);
-
-            assertThat(instances(script, ENTITY).get(0).isToldToStop())
-                    .as("the entity has stopped")
-                    .isFalse();
         });
     }
 }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.calls.Finder;
 import io.github.distributedsupervisor.internal.calls.RegistryWhereabouts;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.ReceiptFrame;
@@ -77,6 +78,8 @@ class UnconfirmedEndTest {
                 () -> false,
                 () -> leaseRound,
                 (name, creates) -> CompletableFuture.completedFuture(NodeReply.NONE),
+                node.parts().direct()::wake,
+                ShortLeases.NONE,
                 node.threads().timer(),
                 AccountProcess.RULES.contexts().tenants(),
                 Runnable::run);

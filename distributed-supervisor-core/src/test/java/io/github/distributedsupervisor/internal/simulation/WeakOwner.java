@@ -13,24 +13,15 @@ import io.github.distributedsupervisor.internal.turn.hosting.Reception;
 import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Stands between the turns of an instance and its host, and breaks the rules of a commit that are switched off. */
-record WeakOwner(ProcessOwner host, Simulation simulation, AtomicReference<CompletableFuture<Checkpoint>> lastSave)
-        implements ProcessOwner {
-
-    WeakOwner(ProcessOwner host, Simulation simulation) {
-        this(host, simulation, new AtomicReference<>());
-    }
+record WeakOwner(ProcessOwner host, Simulation simulation) implements ProcessOwner {
 
     @Override
     public CompletableFuture<Checkpoint> save(RunningChild process, ChildChange change, Confirmation confirmation) {
-        if (change.isEmpty() && lastSave.get() != null && !simulation.uses(Mitigation.READ_WRITES)) {
-            return lastSave.get(); // as for a child without fastFailover
-        }
         CompletableFuture<Checkpoint> confirmed = host.save(process, weakened(process, change), confirmation);
-        lastSave.set(confirmed);
+
         return simulation.uses(change.terminates() ? Mitigation.END_BEFORE_ANSWER : Mitigation.COMMIT_BEFORE_ANSWER)
                 ? confirmed
                 : CompletableFuture.completedFuture(Checkpoint.STORED);
@@ -93,11 +84,6 @@ record WeakOwner(ProcessOwner host, Simulation simulation, AtomicReference<Compl
 
     @Override
     public void abandoned(RunningChild process) {}
-
-    @Override
-    public void answersAfterWrites(RunningChild process, boolean fastFailover) {
-        host.answersAfterWrites(process, fastFailover);
-    }
 
     @Override
     public Reception receptionOf(String name, MessagePolicies policies) {

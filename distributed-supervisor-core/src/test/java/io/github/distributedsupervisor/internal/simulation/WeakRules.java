@@ -40,19 +40,6 @@ final class WeakRules extends GroupRules {
     }
 
     @Override
-    public long shortToleranceMillis(long leaseMillis, long toleranceMillis) {
-        return simulation.uses(Mitigation.SHORT_TOLERANCE_ENDS)
-                ? super.shortToleranceMillis(leaseMillis, toleranceMillis)
-                : Group.FOREVER;
-    }
-
-    @Override
-    public long silenceMillis(Standing asker, Standing answer) {
-        long silence = simulation.uses(Mitigation.SILENCE_TOLD) ? super.silenceMillis(asker, answer) : Group.FOREVER;
-        return silence == Group.FOREVER || simulation.uses(Mitigation.SILENCE_AGES) ? silence : 0;
-    }
-
-    @Override
     public long waitMillis(Group row, long knownMillis, long holdMillis) {
         boolean ofList = holdMillis != Group.FOREVER && !simulation.uses(Mitigation.HOLD_OF_HOST);
         return super.waitMillis(row, knownMillis, ofList ? row.holdMillis() : holdMillis);
