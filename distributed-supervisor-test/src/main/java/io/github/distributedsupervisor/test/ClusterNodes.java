@@ -214,6 +214,13 @@ final class ClusterNodes {
         network.cut(pairs);
     }
 
+    /** Its short lease ends then, as if it were cut off from the others. */
+    void losesDatabase(int index) {
+        nodes.keySet().stream()
+                .filter(other -> other != index)
+                .forEach(other -> log.parted(index, other, Apart.Cause.PARTITION));
+    }
+
     void heal() {
         cuts.clear();
         network.mend();

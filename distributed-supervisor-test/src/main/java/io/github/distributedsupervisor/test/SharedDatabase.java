@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test;
 
+import java.util.function.IntConsumer;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;
 
 /**
@@ -10,21 +11,25 @@ public final class SharedDatabase {
 
     private final MemoryDatabase database;
 
-    SharedDatabase(MemoryDatabase database) {
+    private final IntConsumer onCutOff;
+
+    SharedDatabase(MemoryDatabase database, IntConsumer onCutOff) {
+        this.onCutOff = onCutOff;
         this.database = database;
     }
 
-    /** Lets each statement of each node fail. Entities and listeners stop after three leases, and all others after the outage tolerance. */
+    /** Lets each statement of each node fail. Calls to entities wait. Listeners stop after one lease, entities after three, and all others after the outage tolerance. */
     public void makeUnavailable() {
         database.stop();
     }
 
     /**
-     * Lets each statement of one node fail. Its children run on while the other nodes confirm it.
+     * Lets each statement of one node fail. Other nodes take its entities and listeners. Its workers run on while the other nodes confirm it.
      *
      * @param node the number of the node
      */
     public void makeUnavailableFor(int node) {
+        onCutOff.accept(node);
         database.cutOff(node);
     }
 

@@ -104,7 +104,7 @@ public final class SupervisorCluster implements AutoCloseable {
         if (!database.isUsed()) {
             throw new IllegalStateException("this cluster does not use the test kit's database; set database = true");
         }
-        return new SharedDatabase(database);
+        return new SharedDatabase(database, nodes::losesDatabase);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Outcome;
@@ -63,8 +64,13 @@ final class RowRepair {
 
     /** Notes those entries that need not stay, and returns the same list. Does not block. */
     List<ChildRecord> noteResting(List<ChildRecord> entries) {
-        entries.stream().filter(entry -> !parts.needsEntry(entry)).forEach(entry -> note(entry.name()));
+        entries.stream().filter(entry -> !parts.needsEntry(entry) || isOfStandby(entry)).forEach(entry -> note(entry.name()));
         return entries;
+    }
+
+    /** Such a host does not tell this map when the entity leaves it. */
+    private boolean isOfStandby(ChildRecord entry) {
+        return LeasePromise.holdsAlone(entry) && !parts.hasMemberAsHost(entry);
     }
 
     /** Whether the entry for a saved record cannot wait for a sweep, because its memory is needed. Does not block. */

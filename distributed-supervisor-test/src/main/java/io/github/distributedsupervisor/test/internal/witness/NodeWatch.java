@@ -69,8 +69,8 @@ public final class NodeWatch implements ChildWatch {
                 try {
                     Child child = maker.make();
                     lives.put(child, life);
-                    if (ChildClass.of(factory == null ? child.getClass() : factory.classOf(child))
-                            .fastFailover()) {
+                    ChildClass traits = ChildClass.of(factory == null ? child.getClass() : factory.classOf(child));
+                    if (traits.fastFailover() || traits.entity()) {
                         log.mayOverlapWhileApart(name);
                     }
                     return child;
