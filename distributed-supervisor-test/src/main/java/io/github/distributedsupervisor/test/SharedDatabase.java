@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.test;
 
-import java.util.function.IntConsumer;
 import io.github.distributedsupervisor.test.internal.database.MemoryDatabase;
+import java.util.function.IntConsumer;
 
 /**
  * The database in memory that decides which nodes of a {@link SupervisorCluster} run children, and stores the children.

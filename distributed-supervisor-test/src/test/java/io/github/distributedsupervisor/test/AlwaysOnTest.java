@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.operations.NodeRole;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +119,8 @@ class AlwaysOnTest {
 
     private static boolean hasStandby() {
         return cluster.nodes().stream()
-                .anyMatch(node -> node.supervisor().operations().role().orElseThrow().kind() == NodeRole.Kind.STANDBY);
+                .anyMatch(node ->
+                        node.supervisor().operations().role().orElseThrow().kind() == NodeRole.Kind.STANDBY);
     }
 
     private static <T> CompletableFuture<T> onNewThread(Supplier<T> call) {
@@ -151,7 +152,9 @@ class AlwaysOnTest {
             while (!ends) {
                 try {
                     int before = highest.get();
-                    int total = once ? counter.addOnce() : counter.add(UUID.randomUUID().toString());
+                    int total = once
+                            ? counter.addOnce()
+                            : counter.add(UUID.randomUUID().toString());
                     assertThat(total).isGreaterThan(before);
                     assertThat(totals.add(id + "=" + total)).as("a new total").isTrue();
                     highest.accumulateAndGet(total, Math::max);
@@ -168,7 +171,8 @@ class AlwaysOnTest {
         void goesOn() {
             List<Integer> before = rounds.stream().map(AtomicInteger::get).toList();
             await().atMost(PATIENCE)
-                    .until(() -> IntStream.range(0, rounds.size()).allMatch(i -> rounds.get(i).get() > before.get(i) + 2));
+                    .until(() -> IntStream.range(0, rounds.size())
+                            .allMatch(i -> rounds.get(i).get() > before.get(i) + 2));
         }
 
         @Override
@@ -180,7 +184,9 @@ class AlwaysOnTest {
         void assertExactTotals() {
             answered.forEach((id, highest) -> assertThat(counter(0, id).read())
                     .isEqualTo(highest.get())
-                    .isEqualTo(totals.stream().filter(each -> each.startsWith(id + "=")).count()));
+                    .isEqualTo(totals.stream()
+                            .filter(each -> each.startsWith(id + "="))
+                            .count()));
         }
     }
 
@@ -295,7 +301,9 @@ class AlwaysOnTest {
             plain.goesOn();
 
             plain.close();
-            assertThat(plain.failures).hasSizeLessThanOrEqualTo(COUNTERS).allMatch(OutcomeUnknownException.class::isInstance);
+            assertThat(plain.failures)
+                    .hasSizeLessThanOrEqualTo(COUNTERS)
+                    .allMatch(OutcomeUnknownException.class::isInstance);
         } finally {
             cluster.start(1);
         }

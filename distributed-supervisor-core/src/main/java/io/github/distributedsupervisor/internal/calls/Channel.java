@@ -58,6 +58,10 @@ final class Channel {
     private @Nullable String hint;
     private Whereabouts.Found delay = Whereabouts.Found.ON_ITS_WAY;
     private boolean recovering;
+
+    /** Whether the node has said in this session that the child is not there. */
+    private boolean isReturning;
+
     private boolean searching;
 
     /** Whether the search may start a child. The oldest message decides. */
@@ -212,6 +216,7 @@ final class Channel {
         refused.clear();
         releaseLeft();
         recovering = false;
+        isReturning = false;
         session = channels.nextSession();
         nextSequence = 0;
         route = null;
@@ -263,20 +268,22 @@ final class Channel {
 
     /** Goes on without the node of the route if the child can be had elsewhere, and passes on the notifications that it has. */
     private void leaveIfGone(long nowNanos, List<Pending> notifications) {
-        ShortLeases.Line line = line();
         Pending oldest = underWay.peek();
-        if (line == null || (oldest == null && waiting.isEmpty())) {
+        if (!mayBeLeased || (oldest == null && waiting.isEmpty())) {
             return;
         }
-        if (pinging != null
-                || (oldest != null && nowNanos - oldest.sentNanos > SLOW_NANOS && !line.hasJustAnswered())) {
+        boolean slow = oldest != null && nowNanos - oldest.sentNanos > SLOW_NANOS;
+        ShortLeases.Line line = line();
+        if (line != null && (pinging != null || (slow && !line.hasJustAnswered()))) {
             line.ping();
         }
-        if (!line.isGone()) {
+        boolean gone = line != null && line.isGone();
+        // a host that returns calls while a long turn runs may have lost its lease
+        if (!gone && !(slow && isReturning)) {
             return;
         }
         for (Pending pending = underWay.poll(); pending != null; pending = underWay.poll()) {
-            if (!pending.isHarmlessTwice()) {
+            if (!gone || !pending.isHarmlessTwice()) {
                 left = left == null ? new LeftMessages() : left;
                 left.add(pending);
                 continue;
@@ -416,9 +423,11 @@ final class Channel {
         underWay.add(pending);
         channels.requests.countSent(pending, 1);
         pending.sentNanos = channels.time.nanos();
-        Envelope envelope = pending.envelope(storedName, channels.self.get(), session);
+        ShortLeases.Line line = line();
+        // only the first message of a session can enter the mailbox of a later claim
+        long sentAt = line != null && pending.sequence == 0 ? channels.time.epochMillis() : 0;
+        Envelope envelope = pending.envelope(storedName, channels.self.get(), session, sentAt);
         try {
-            ShortLeases.Line line = line();
             channels.wire.transmit(Objects.requireNonNull(route), envelope, reply -> {
                 if (line != null && !(reply instanceof Reply.Lost || reply instanceof Reply.Refused)) {
                     line.heard();
@@ -452,7 +461,9 @@ final class Channel {
         try {
             if (left != null && left.remove(pending)) {
                 known = true;
-                toBeRepeated = reply instanceof Reply.Refused && !late;
+                toBeRepeated = reply instanceof Reply.Lost lost
+                        ? prepareRepetition(pending, lost)
+                        : reply instanceof Reply.Refused && !late;
                 channels.requests.countSent(pending, -1);
                 if (toBeRepeated) {
                     pending.delivered = false;
@@ -507,6 +518,7 @@ final class Channel {
     }
 
     private void learnFrom(Reply.Refused refusal, boolean first) {
+        isReturning |= refusal.reason() == Reply.Reason.NOT_HERE;
         if (refusal.reason() != Reply.Reason.OUT_OF_ORDER) {
             full = refusal.reason() == Reply.Reason.FULL;
         }

@@ -94,14 +94,21 @@ final class Pending {
         this.result = result;
     }
 
-    /** Creates the message to send. */
-    Envelope envelope(String name, String sender, long session) {
+    /**
+     * Creates the message to send.
+     *
+     * @param sentAt see {@link Envelope#SENT}; 0 for none
+     */
+    Envelope envelope(String name, String sender, long session, long sentAt) {
         long remainingMillis = lasting ? NEVER_MILLIS : Math.max(1, (deadlineNanos - sentNanos) / 1_000_000);
         Map<String, String> all =
                 repeatable == null ? headers : repeatable.number().addTo(headers);
         long waitedMillis = queued ? (sentNanos - queuedNanos) / 1_000_000 : 0;
         if (waitedMillis > remainingMillis / 10) {
             all = Messenger.merged(all, Map.of(Envelope.WAITED, Long.toString(waitedMillis)));
+        }
+        if (sentAt != 0) {
+            all = Messenger.merged(all, Map.of(Envelope.SENT, Long.toString(sentAt)));
         }
         return new Envelope(name, kind, payload, remainingMillis, callers, sender, session, sequence, all);
     }

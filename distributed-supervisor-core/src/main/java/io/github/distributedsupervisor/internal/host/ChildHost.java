@@ -114,7 +114,7 @@ public class ChildHost {
     /** Puts a message into a child's mailbox, or refuses it. */
     public void deliver(Envelope envelope, Consumer<Reply> replyTo) {
         HostedChild child = children.find(envelope.name());
-        if (child == null || child.lacksLease()) {
+        if (child == null || child.lacksLease() || envelope.isOlderThan(child.claimedAt)) {
             replyTo.accept(Reply.Refused.NOT_HERE);
         } else {
             long now = time.nanos();
@@ -357,15 +357,15 @@ public class ChildHost {
         refusesNew = false;
     }
 
-    /** Whether the child may not run here now, because other nodes may take it. */
+    /** Whether the child may not be claimed here now, because other nodes may take it. */
     public boolean isFenced(ChildRecord record) {
-        return life.fencing.stops(record);
+        return life.fencing.stopsItsKind(record);
     }
 
     /** Starts a child whose record names this node. Replies when {@code onStart} has returned. */
     public void begin(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         Lease lease = life.fencing.leaseOf(record); // first, because it can be given up at any moment
-        if (isFenced(record)) {
+        if (life.fencing.stops(record)) {
             replyTo.accept(NodeReply.RETRY); // the child would wait here, and may run on another node
             return;
         }
@@ -398,6 +398,7 @@ public class ChildHost {
                 mailbox,
                 parts.processes().apply(record, mailbox));
         child.ownBuildMillis = time.millis();
+        child.claimedAt = time.epochMillis();
         if (!children.add(child, this::hasLeft)) {
             replyTo.accept(NodeReply.RETRY); // this record is old, and the child may run on another node
             return;

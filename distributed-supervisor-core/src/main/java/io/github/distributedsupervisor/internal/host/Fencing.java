@@ -48,13 +48,14 @@ public final class Fencing {
 
     /** Whether this child may not run here now. */
     boolean stops(ChildRecord record) {
+        return stopsItsKind(record) || (LeasePromise.leaseOf(record) != null && leaseOf(record) == null);
+    }
+
+    /** The same for a new claim of that child. */
+    boolean stopsItsKind(ChildRecord record) {
         LeasePromise promise = LeasePromise.of(record);
-        if (promise == null || promise.lease().isEmpty()) {
-            return on;
-        }
-        return leaseOf(record) == null
-                || (on && promise.kind() != LeasePromise.Kind.ENTITY)
-                || (onForListeners && promise.kind() == LeasePromise.Kind.LISTENER);
+        LeasePromise.Kind kind = promise == null ? LeasePromise.Kind.WORKER : promise.kind();
+        return (on && kind != LeasePromise.Kind.ENTITY) || (onForListeners && kind == LeasePromise.Kind.LISTENER);
     }
 
     /** The short lease in this record, unless this process has given it up. */

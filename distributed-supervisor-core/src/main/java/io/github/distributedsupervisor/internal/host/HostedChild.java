@@ -79,6 +79,9 @@ public final class HostedChild {
     /** The incarnation with which the child was woken by one change of its row; otherwise 0. */
     final long wokenIncarnation;
 
+    /** When it came to this node, in epoch millis. Set before other threads can find it. */
+    long claimedAt;
+
     /** When its first process on this node began to start. */
     long firstStartMillis;
 

@@ -30,6 +30,18 @@ public record Envelope(
     /** The header for the milliseconds that a call has waited on its sender's node. Most calls have none. */
     public static final String WAITED = CallerContexts.HEADER + ".waited";
 
+    /** The header for the cluster time at which the first message of a session was sent to a node with a short lease. */
+    public static final String SENT = CallerContexts.HEADER + ".sent";
+
+    /** Half of the least time after which a sender goes on without a silent node. */
+    private static final long CLOCK_ERROR_MILLIS = 250;
+
+    /** Whether it was meant for an earlier claim than one of this time, so that its sender may have gone on without it. */
+    public boolean isOlderThan(long claimedAt) {
+        String sent = sequence == 0 ? headers.get(SENT) : null;
+        return sent != null && Long.parseLong(sent) < claimedAt - CLOCK_ERROR_MILLIS;
+    }
+
     /** The whole timeout of a call. */
     public long timeoutMillis() {
         String waited = headers.isEmpty() ? null : headers.get(WAITED);

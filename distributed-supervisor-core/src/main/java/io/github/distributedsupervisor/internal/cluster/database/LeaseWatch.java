@@ -79,8 +79,13 @@ final class LeaseWatch {
         List<String> gone = known.stream().filter(id -> !now.containsKey(id)).toList();
         for (String id : gone) {
             Seen last = before.get(id);
-            // it may have been renewed since the last read, and then withdrawn
-            ended.putIfAbsent(id, new Ended(last == null ? null : last.row().node(), nowMillis));
+            // this process may have missed renewals, but the one that has deleted the row has not
+            ended.putIfAbsent(
+                    id,
+                    last == null
+                            ? new Ended(null, nowMillis)
+                            : new Ended(
+                                    last.row().node(), nowMillis - last.row().endMillis()));
         }
         return !gone.isEmpty();
     }

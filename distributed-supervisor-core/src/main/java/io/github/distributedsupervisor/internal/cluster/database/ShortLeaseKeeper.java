@@ -188,8 +188,8 @@ final class ShortLeaseKeeper {
                 times.endMillis(),
                 guard.setup.id(),
                 context.directory().self(),
- false,
-               leases.wishes.next(time.millis()));
+                false,
+                leases.wishes.next(time.millis()));
         Set<String> known = leases.watch.beginRead();
         Lease.Moment sent = own.lease().now();
         call(() -> before == null ? store.begin(row) : store.renew(row), reading -> {
@@ -208,8 +208,7 @@ final class ShortLeaseKeeper {
 
     private void renewed(ShortLeases.Own own, LeaseRow row, LeaseStore.Reading reading, Lease.Moment sent) {
         current = own;
-        // a listed node compares its children with their rows instead
-        boolean restored = guard.rules.wentBack(list, reading.list()) && !guard.isAdmitted();
+        boolean restored = guard.rules.wentBack(list, reading.list()); // it may have brought back a deleted row
         boolean missedTakes = guard.rules.mayHaveMissedTakes(own.lease().isOver(), guard.wasOutsideSince(sentMillis));
         list = reading.list();
         if (reading.leases().stream().noneMatch(each -> each.id().equals(row.id()) && each.beat() == row.beat())) {
@@ -224,7 +223,8 @@ final class ShortLeaseKeeper {
             giveUp();
             again = true;
         } else if (leases.arePermitted()) {
-            extend(own, sent);
+            // the waits of a list follow from the leases of its nodes, which may be shorter
+            extend(own, sent.minusMillis(Math.max(0, times.lengthMillis() - list.leaseMillis())));
             serve(own, reading.leases());
         }
     }

@@ -1,8 +1,8 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
-import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -64,7 +64,9 @@ final class RowRepair {
 
     /** Notes those entries that need not stay, and returns the same list. Does not block. */
     List<ChildRecord> noteResting(List<ChildRecord> entries) {
-        entries.stream().filter(entry -> !parts.needsEntry(entry) || isOfStandby(entry)).forEach(entry -> note(entry.name()));
+        entries.stream()
+                .filter(entry -> !parts.needsEntry(entry) || isOfStandby(entry))
+                .forEach(entry -> note(entry.name()));
         return entries;
     }
 

@@ -39,4 +39,12 @@ public final class OtherNode {
                 row.quarantined(RestartHistory.NONE, row.changedAt()).withRevision(row.revision() + Records.LEAP);
         var unused = database.run(access, supervisor, rows -> rows.children.put(name, RecordFormat.toStored(taken)));
     }
+
+    /** Deletes the rows of all short leases. */
+    public void endLeases() {
+        var unused = database.run(access, supervisor, rows -> {
+            rows.leases.clear();
+            return true;
+        });
+    }
 }
