@@ -64,6 +64,7 @@ class PackagesTest {
                 TURN_STATE),
         TURN_WORK(
                 SUPPORT,
+                TURN_TRANSACTIONS,
                 BRIDGE,
                 RECORDS,
                 CALLS_CONTENT,

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.test;
 
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -247,9 +248,10 @@ class AlwaysOnTest {
             assertThat(waiting.join()).isOne();
         } finally {
             cluster.database().makeAvailable();
+            await().until(() -> cluster.supervisor(1).operations().local().store().problem() == null);
             gate.complete(true);
         }
-        assertThat(running).failsWithin(PATIENCE);
+        assertThat(running).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(RetryLaterException.class);
         assertThat(counter(1, id).read()).isOne();
     }
 

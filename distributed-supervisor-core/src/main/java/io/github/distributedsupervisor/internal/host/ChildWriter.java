@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.host;
 
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -83,6 +84,9 @@ final class ChildWriter {
 
     /** Whether the record is no longer this node's, or it is not known what a write has left in it. */
     private volatile boolean replaced;
+
+    /** Whether it was found to be replaced before a write was sent, so that neither this nor any later one is saved. */
+    private volatile boolean takenBeforeWrite;
 
     /** The text of the {@link LeasePromise} that the claim has made, and that each write keeps; null without one. */
     private final @Nullable String promise;
@@ -296,6 +300,7 @@ final class ChildWriter {
 
     private void ended(ByChild write, @Nullable Outcome outcome) {
         if (outcome == null || !outcome.applied()) {
+            takenBeforeWrite |= outcome != null && outcome.wasNeverSent();
             fail(write);
             return;
         }
@@ -333,7 +338,8 @@ final class ChildWriter {
     }
 
     private void fail(ByChild write) {
-        write.awaited.forEach(each -> each.confirmed().completeExceptionally(wasReplaced()));
+        Exception why = takenBeforeWrite ? new NotCommittedException("another node has taken the child") : wasReplaced();
+        write.awaited.forEach(each -> each.confirmed().completeExceptionally(why));
         next(false);
     }
 

@@ -54,7 +54,7 @@ public final class LeaseStops {
         leased().stream().filter(child -> child.process().isListener()).forEach(this::fence);
     }
 
-    /** A stop gives up the answers that wait for a commit. So a turn that is running first gets time to learn its outcome. */
+    /** A stop gives up the answers that wait for a commit. So a turn that is running first gets as long as its caller waits. */
     public void stopWithoutLease(Fencing.Keeper keeper) {
         life.fencing.keepIn(keeper);
         returnCalls();
@@ -62,11 +62,11 @@ public final class LeaseStops {
                 leased().stream()
                         .filter(child -> child.lacksLease() && life.fencing.leaseOf(child.record()) == null)
                         .toList(),
-                parts.time().millis() + parts.settings().lease().toMillis());
+                parts.time().millis() + parts.settings().callTimeout().toMillis());
     }
 
     private void stopWhenIdle(List<HostedChild> lost, long latestMillis) {
-        boolean waits = parts.time().millis() < latestMillis && parts.records().outage() == null;
+        boolean waits = parts.time().millis() < latestMillis;
         List<HostedChild> busy = new ArrayList<>();
         for (HostedChild child : lost) {
             boolean works = child.process().delaysStop() || child.process().isSaving();

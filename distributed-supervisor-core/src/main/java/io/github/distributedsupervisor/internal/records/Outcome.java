@@ -15,6 +15,9 @@ public final class Outcome implements RegistrySerialization.Numbered {
     /** Whether the answer arrived, which proves that the backups have the record. Not serialized. */
     private boolean backedUp = true;
 
+    /** Whether a change that was not applied has certainly never been. Not serialized. */
+    private boolean neverSent;
+
     Outcome() {}
 
     Outcome(boolean applied, @Nullable RecordValue current) {
@@ -24,6 +27,17 @@ public final class Outcome implements RegistrySerialization.Numbered {
 
     public static Outcome of(boolean applied, @Nullable ChildRecord current) {
         return new Outcome(applied, current == null ? null : new RecordValue(current));
+    }
+
+    /** For a change that was refused before any attempt, so that no earlier attempt can have been applied. */
+    public static Outcome neverSent(ChildRecord current) {
+        Outcome outcome = of(false, current);
+        outcome.neverSent = true;
+        return outcome;
+    }
+
+    public boolean wasNeverSent() {
+        return neverSent;
     }
 
     /** A copy that says whether the store has the record. */

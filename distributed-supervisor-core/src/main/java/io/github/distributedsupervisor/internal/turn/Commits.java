@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.turn;
 
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
 import io.github.distributedsupervisor.internal.turn.hosting.Confirmation;
@@ -112,15 +113,25 @@ public final class Commits {
     /** Saves what callbacks and advice have changed after the commit of a transaction, which is usually nothing. */
     CompletableFuture<Checkpoint> afterTransaction(boolean otherReceipt) {
         if (ending.isTerminationDecided()) {
-            termination = otherReceipt ? commit(changes.termination()) : last;
+            termination = orUnknown(last, otherReceipt ? commit(changes.termination()) : last);
             return termination;
         }
         try {
-            return ending.crashed() ? last : commitChanges();
+            CompletableFuture<Checkpoint> ofTransaction = last;
+            return orUnknown(ofTransaction, ending.crashed() ? last : commitChanges());
         } catch (Throwable e) {
             ending.crash(e);
             return last;
         }
+    }
+
+    /** The failure of a second write must not tell the caller that nothing is saved. */
+    private static CompletableFuture<Checkpoint> orUnknown(CompletableFuture<Checkpoint> first, CompletableFuture<Checkpoint> second) {
+        return second.equals(first)
+                ? first
+                : second.exceptionallyComposeAsync(
+                        failure -> CompletableFuture.failedFuture(new IllegalStateException(FailureText.messageOf(failure))),
+                        Runnable::run);
     }
 
     /** Saves a change ahead of its turn. It stays, whatever becomes of the turn. */

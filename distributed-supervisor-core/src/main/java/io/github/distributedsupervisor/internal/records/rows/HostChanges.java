@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -15,8 +16,33 @@ record HostChanges(StoreWrites writes, RowParts parts, RowRepair repair, Sleepin
     /** How long a running child waits for the map, so that operators read their own changes. */
     private static final long RUNNING_MILLIS = 100;
 
+    /**
+     * A refused save does not tell whether an earlier attempt has been applied. So a host whose lease has lapsed first looks whether
+     * the entity was taken, and its caller then learns for certain that nothing is saved.
+     */
     CompletableFuture<Outcome> save(ChildRecord before, ChildRecord update) {
+        if (!LeasePromise.holdsAlone(before) || parts.holdsLeaseOf(before)) {
+            return send(before, update);
+        }
+        return parts.rows()
+                .read(before.name())
+                .handleAsync((row, unknown) -> row != null && row.filter(found -> wasTaken(found, before)).isPresent(), Runnable::run)
+                .thenComposeAsync(
+                        taken -> {
+                            if (!taken) {
+                                return send(before, update);
+                            }
+                            repair.note(before.name());
+                            return CompletableFuture.completedFuture(Outcome.neverSent(before));
+                        },
+                        Runnable::run);
+    }
 
+    private static boolean wasTaken(ChildRecord row, ChildRecord own) {
+        return row.revision() - own.revision() >= RowRules.LEAP / 2;
+    }
+
+    private CompletableFuture<Outcome> send(ChildRecord before, ChildRecord update) {
         boolean unchanged = ChildRecord.same(before, update);
         if (unchanged && before.followsRow()) { // a second write could bring back a commit that the database has lost
             return CompletableFuture.completedFuture(Outcome.of(true, before).stored(true));

@@ -122,6 +122,10 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
                 : Math.min(byLease, context().takeovers().waitMillis(rules.holdMillis(record)));
     }
 
+    boolean holdsLeaseOf(ChildRecord record) {
+        return context().guard().permitOf(record).getAsBoolean();
+    }
+
     ShortLeases leases() {
         return context().leases().shortLeases();
     }

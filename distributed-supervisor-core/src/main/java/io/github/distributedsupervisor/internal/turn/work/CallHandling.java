@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.turn.work;
 
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
@@ -477,15 +478,25 @@ public final class CallHandling {
 
         @Override
         public void release(@Nullable Throwable failure) {
-            Reply sent = failure == null
-                    ? reply
-                    : new Reply.Lost("the backups or the store have not confirmed its change: "
-                            + FailureText.summaryOf(failure));
-            measure.run();
+            Reply sent = failure == null ? reply : replyAfter(failure);
+measure.run();
             delivery.reply(sent);
             for (int i = 0; i < repetitions.size(); i++) { // allocates nothing, because each call passes here
                 repetitions.get(i).reply(sent);
             }
+        }
+
+        /** The sender repeats a call that takes effect once, and does so for a lost answer. */
+        private Reply replyAfter(Throwable failure) {
+            if (FailureText.unwrapped(failure) instanceof NotCommittedException certain
+                    && delivery.envelope().kind() != Envelope.Kind.INVOKE_ONCE) {
+                return Reply.Failed.of(
+                        new RetryLaterException("the method of child '" + delivery.envelope().name()
+                                + "' has run, but its last change is not saved, because " + certain.getMessage()),
+                        false);
+            }
+            return new Reply.Lost(
+                    "the backups or the store have not confirmed its change: " + FailureText.summaryOf(failure));
         }
 
         @Override
