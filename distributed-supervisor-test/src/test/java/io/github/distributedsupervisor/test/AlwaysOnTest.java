@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.test;
 
-import io.github.distributedsupervisor.exception.RetryLaterException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.Once;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.operations.NodeRole;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,10 +118,12 @@ class AlwaysOnTest {
         return cluster.node(node).hazelcast().getCluster().getMembers().size();
     }
 
+    private static boolean isStandby(ClusterNode node) {
+        return node.supervisor().operations().role().orElseThrow().kind() == NodeRole.Kind.STANDBY;
+    }
+
     private static boolean hasStandby() {
-        return cluster.nodes().stream()
-                .anyMatch(node ->
-                        node.supervisor().operations().role().orElseThrow().kind() == NodeRole.Kind.STANDBY);
+        return cluster.nodes().stream().anyMatch(AlwaysOnTest::isStandby);
     }
 
     private static <T> CompletableFuture<T> onNewThread(Supplier<T> call) {
@@ -248,7 +250,8 @@ class AlwaysOnTest {
             assertThat(waiting.join()).isOne();
         } finally {
             cluster.database().makeAvailable();
-            await().until(() -> cluster.supervisor(1).operations().local().store().problem() == null);
+            await().until(() ->
+                    cluster.supervisor(1).operations().local().store().problem() == null);
             gate.complete(true);
         }
         assertThat(running).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(RetryLaterException.class);
@@ -290,6 +293,27 @@ class AlwaysOnTest {
             load.close();
             assertThat(load.failures).isEmpty();
             load.assertExactTotals();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void standbyFailsNoCallWhenTheLastActiveNodeLeaves() {
+        cluster.partition(0);
+        await().atMost(PATIENCE).until(AlwaysOnTest::hasStandby);
+        int standby = isStandby(cluster.node(0)) ? 0 : 1;
+        try (Load load = new Load(false, standby)) {
+            load.goesOn();
+
+            cluster.stop(1 - standby);
+            await().atMost(PATIENCE).until(() -> !hasStandby());
+            load.goesOn();
+
+            load.close();
+            assertThat(load.failures).isEmpty();
+        } finally {
+            cluster.heal();
+            cluster.start(1 - standby);
         }
     }
 

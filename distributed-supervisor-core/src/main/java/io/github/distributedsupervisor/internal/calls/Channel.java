@@ -82,11 +82,8 @@ final class Channel {
     /** How many of the waiting messages have arrived since the search began. It may not have seen their child. */
     private int arrived;
 
-    /** The line whose answer to a ping the next message waits for. */
-    private ShortLeases.@Nullable Line pinging;
-
-    /** The line whose answer has just come. */
-    private ShortLeases.@Nullable Line pinged;
+    /** Null until a message goes to another node with a short lease. */
+    private @Nullable RouteProbe probe;
 
     private long arrivals;
     private boolean flushing;
@@ -235,33 +232,21 @@ final class Channel {
         return mayBeLeased && node != null ? channels.whereabouts.lineTo(node) : null;
     }
 
-    /** A message to a node that has just failed could never go to its successor, so that node first shows that it answers. */
-    private boolean awaitsPing(Pending next) {
-        ShortLeases.Line line = line();
-        if (line == null
-                || line.equals(pinged)
-                || (next.isHarmlessTwice() ? !line.isSilent() : line.hasJustAnswered())) {
-            return false;
-        }
-        if (!line.equals(pinging)) {
-            pinging = line;
-            // this thread may hold the lock of another channel
-            Thread sender = Thread.currentThread();
-            line.ping(() -> channels.later(sender.equals(Thread.currentThread()) ? 1 : 0, () -> afterPing(line)));
-        }
-        return true;
+    private RouteProbe probe() {
+        probe = probe == null ? new RouteProbe(channels, this::pingEnded) : probe;
+        return probe;
     }
 
-    private void afterPing(ShortLeases.Line line) {
+    private boolean awaitsPing(Pending next) {
+        ShortLeases.Line line = line();
+        return line != null && probe().holdsBack(next, line);
+    }
+
+    private void pingEnded(ShortLeases.Line line) {
         lock.lock();
         try {
-            pinging = null;
-            if (line.isAnswered()) { // otherwise the next check of the deadlines goes on
-                pinged = line;
-                flush();
-            }
+            probe().pingEnded(line, this::flush);
         } finally {
-            pinged = null;
             lock.unlock();
         }
     }
@@ -274,10 +259,7 @@ final class Channel {
         }
         boolean slow = oldest != null && nowNanos - oldest.sentNanos > SLOW_NANOS;
         ShortLeases.Line line = line();
-        if (line != null && (pinging != null || (slow && !line.hasJustAnswered()))) {
-            line.ping();
-        }
-        boolean gone = line != null && line.isGone();
+        boolean gone = line != null && probe().findsGone(line, slow);
         // a host that returns calls while a long turn runs may have lost its lease
         if (!gone && !(slow && isReturning)) {
             return;

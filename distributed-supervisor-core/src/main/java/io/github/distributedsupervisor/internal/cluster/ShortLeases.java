@@ -105,7 +105,7 @@ public interface ShortLeases {
         return own == null ? !exist() : own.lease().holds();
     }
 
-    /** Whether this process may host entities beside the active nodes, as far as it knows these. */
+    /** False before the first renewal, and for a standby beside nodes of 0.7.0. */
     default boolean arePermitted() {
         return false;
     }

@@ -196,9 +196,7 @@ public final class ChildStops {
      */
     public void releaseDurable(ClusterView view) {
         for (HostedChild child : children.all()) {
-            // others take a child with a short lease by themselves
-            boolean needsDatabase =
-                    child.lease == null && (child.followsRow() || (child.is(Stage.RUNNING) && isIdleJob(child)));
+            boolean needsDatabase = child.followsRow() || (child.is(Stage.RUNNING) && isIdleJob(child));
             String target = needsDatabase ? view.placementOf(child.record().spec(), view.asker()) : null;
             if (target == null || target.equals(view.self())) {
                 continue;

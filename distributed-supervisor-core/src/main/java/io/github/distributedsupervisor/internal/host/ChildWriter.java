@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.host;
 
-import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -19,6 +18,7 @@ import io.github.distributedsupervisor.internal.turn.hosting.Confirmation;
 import io.github.distributedsupervisor.internal.turn.hosting.HeldRecord;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -338,7 +338,8 @@ final class ChildWriter {
     }
 
     private void fail(ByChild write) {
-        Exception why = takenBeforeWrite ? new NotCommittedException("another node has taken the child") : wasReplaced();
+        Exception why =
+                takenBeforeWrite ? new NotCommittedException("another node has taken the child") : wasReplaced();
         write.awaited.forEach(each -> each.confirmed().completeExceptionally(why));
         next(false);
     }
@@ -535,7 +536,11 @@ final class ChildWriter {
             attempt(current, update, services.control(), end);
         } else {
             RunningChild running = instance;
-            if (giveUp() && running != null) {
+            boolean first = giveUp();
+            if (outcome.wasNeverSent()) {
+                end.accept(outcome); // before the stop, which would tell the callers that the outcome is unknown
+            }
+            if (first && running != null) {
                 if (ChildRecord.same(current, expected) && services.records().outage() != null) {
                     LOG.debug("child '{}' stops here without its last status in the database", record.name());
                 } else {
@@ -546,7 +551,9 @@ final class ChildWriter {
                 }
                 services.listener().replaced(running);
             }
-            end.accept(outcome);
+            if (!outcome.wasNeverSent()) {
+                end.accept(outcome);
+            }
         }
     }
 

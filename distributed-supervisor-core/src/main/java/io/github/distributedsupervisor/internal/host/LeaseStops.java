@@ -83,7 +83,7 @@ public final class LeaseStops {
 
     private void fence(HostedChild child) {
         if (!child.gone()) {
-            var unused = life.fence(child);
+            var unused = life.fence(child).thenRunAsync(() -> parts.node().replacedHasLeft(child.name), Runnable::run);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
-import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
 import io.github.distributedsupervisor.internal.turn.hosting.Confirmation;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
@@ -126,11 +126,13 @@ public final class Commits {
     }
 
     /** The failure of a second write must not tell the caller that nothing is saved. */
-    private static CompletableFuture<Checkpoint> orUnknown(CompletableFuture<Checkpoint> first, CompletableFuture<Checkpoint> second) {
+    private static CompletableFuture<Checkpoint> orUnknown(
+            CompletableFuture<Checkpoint> first, CompletableFuture<Checkpoint> second) {
         return second.equals(first)
                 ? first
                 : second.exceptionallyComposeAsync(
-                        failure -> CompletableFuture.failedFuture(new IllegalStateException(FailureText.messageOf(failure))),
+                        failure -> CompletableFuture.failedFuture(
+                                new IllegalStateException(FailureText.messageOf(failure))),
                         Runnable::run);
     }
 

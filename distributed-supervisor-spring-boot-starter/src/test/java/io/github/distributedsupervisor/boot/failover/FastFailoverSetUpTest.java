@@ -60,7 +60,7 @@ class FastFailoverSetUpTest {
     }
 
     @Test
-    void eachReadWritesTheRowWithThePromise() {
+    void rowHasTheShortLeaseAndAReadWritesNothing() {
         try (ConfigurableApplicationContext node = start()) {
             Cart cart = node.getBean(DistributedSupervisor.class).child("cart:a", Cart.class);
             JdbcClient jdbc = node.getBean(JdbcClient.class);
@@ -71,11 +71,11 @@ class FastFailoverSetUpTest {
 
             assertThat(cart.size() + cart.size()).isEqualTo(6);
 
-            assertThat(revision.single()).isEqualTo(before + 2);
+            assertThat(revision.single()).isEqualTo(before);
             byte[] content = jdbc.sql("select content from supervised_child")
                     .query(byte[].class)
                     .single();
-            assertThat(new String(content, StandardCharsets.ISO_8859_1)).contains("~fast-failover");
+            assertThat(new String(content, StandardCharsets.ISO_8859_1)).containsPattern("~lease-[0-9a-f]+-worker");
         }
     }
 

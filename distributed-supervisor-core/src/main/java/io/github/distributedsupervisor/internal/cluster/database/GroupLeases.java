@@ -33,7 +33,7 @@ final class GroupLeases extends LeasePolicy {
         this.guard = guard;
         this.children = parts.children();
         this.group = new GroupKeeper(parts, guard);
-        this.shortLease = new ShortLeaseKeeper(context, guard, children.held(), children::reconcile, parts.thread());
+        this.shortLease = new ShortLeaseKeeper(context, guard, children, parts.thread());
         guard.leases.connect(parts, shortLease);
     }
 
@@ -45,9 +45,7 @@ final class GroupLeases extends LeasePolicy {
     void changed() {
         group.wake();
         if (askedTerm != guard.term()) {
-            if (!guard.leases.arePermitted()) {
-                shortLease.hurry();
-            }
+            shortLease.hurry(); // the last renewal may not have counted under the old list
             keeper.turnNow(); // to stop the children, or because a round of the old term may have failed
         }
     }

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.placement.decisions.LeaseHolder;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.LeaseStore;
@@ -92,7 +93,10 @@ final class KnownLeases implements ShortLeases {
     boolean see(Set<String> known, LeaseStore.Reading reading) {
         long now = time.millis();
         boolean anyEnded = watch.see(known, reading.leases(), now);
-        permitted = guard.mayHoldEntities(reading.list());
+        Group list = reading.list();
+        // a process that finds the list empty is about to take it, so its callers wait
+        permitted =
+                guard.mayHoldEntities(list) || (list.marked() && list.nodes().isEmpty());
         for (LeaseRow row : reading.leases()) {
             if (!row.wishes().isEmpty()) {
                 wishedMillis = now;

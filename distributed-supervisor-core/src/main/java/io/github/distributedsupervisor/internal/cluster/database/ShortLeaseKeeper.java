@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
 import io.github.distributedsupervisor.internal.cluster.Lease;
+import io.github.distributedsupervisor.internal.cluster.LeaseKeeper;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.records.Group;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * Renews the short lease of this process, and ends those of others that stand still. One statement runs at a time, on a thread of
@@ -38,7 +40,7 @@ final class ShortLeaseKeeper {
     private final GroupGuard guard;
     private final KnownLeases leases;
     private final ShortLeases.Held held;
-    private final Runnable reconcile;
+    private final LeaseKeeper.Children children;
     private final LeaseStore store;
     private final ShortLeaseTimes times;
     private final Time time;
@@ -70,12 +72,12 @@ final class ShortLeaseKeeper {
     private volatile boolean started;
     private volatile boolean closes;
 
-    ShortLeaseKeeper(NodeContext context, GroupGuard guard, ShortLeases.Held held, Runnable reconcile, Timer thread) {
+    ShortLeaseKeeper(NodeContext context, GroupGuard guard, LeaseKeeper.Children children, Timer thread) {
         this.context = context;
         this.guard = guard;
         this.leases = guard.leases;
-        this.held = held;
-        this.reconcile = reconcile;
+        this.held = children.held();
+        this.children = children;
         this.store = guard.setup.leases().store();
         this.times = leases.times;
         this.time = guard.lease().time();
@@ -129,7 +131,8 @@ final class ShortLeaseKeeper {
     private void lapses(long ticks) {
         held.returnCalls();
         if (times.lengthMillis() + ticks * times.periodMillis() > times.stopMillis()) {
-            LOG.info("this node stops its entities until it reaches the database");
+            LOG.atLevel(children.areGone() ? Level.DEBUG : Level.INFO)
+                    .log("this node stops its entities until it has a short lease again");
             giveUp();
         } else if (ticks > TICKS_OF_PATIENCE
                 && time.millis() - sentMillis + times.periodMillis()
@@ -212,17 +215,18 @@ final class ShortLeaseKeeper {
         boolean missedTakes = guard.rules.mayHaveMissedTakes(own.lease().isOver(), guard.wasOutsideSince(sentMillis));
         list = reading.list();
         if (reading.leases().stream().noneMatch(each -> each.id().equals(row.id()) && each.beat() == row.beat())) {
-            LOG.warn(
-                    "this node has lost its short lease, because it has not reached the database for {} ms. Its entities and"
-                            + " listeners start again, here or on another node. If long pauses of the JVM are the cause, give"
-                            + " it more memory or processor time, or raise distributed-supervisor.lease",
-                    time.millis() - renewedMillis);
+            LOG.atLevel(children.areGone() ? Level.DEBUG : Level.WARN)
+                    .log(
+                            "this node has lost its short lease, because it has not reached the database for {} ms. Its entities and"
+                                    + " listeners start again, here or on another node. If long pauses of the JVM are the cause, give"
+                                    + " it more memory or processor time, or raise distributed-supervisor.lease",
+                            time.millis() - renewedMillis);
             giveUp();
             again = true;
-        } else if (leases.own() != null && (restored || missedTakes || !leases.arePermitted())) {
+        } else if (leases.own() != null && (restored || missedTakes)) {
             giveUp();
             again = true;
-        } else if (leases.arePermitted()) {
+        } else if (guard.mayHoldEntities(list)) {
             // the waits of a list follow from the leases of its nodes, which may be shorter
             extend(own, sent.minusMillis(Math.max(0, times.lengthMillis() - list.leaseMillis())));
             serve(own, reading.leases());
@@ -254,7 +258,7 @@ final class ShortLeaseKeeper {
 
     private void goOn() {
         held.goOn();
-        reconcile.run();
+        children.reconcile();
     }
 
     private void serve(ShortLeases.Own own, List<LeaseRow> rows) {

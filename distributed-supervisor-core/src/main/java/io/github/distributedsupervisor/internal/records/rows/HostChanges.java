@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.records.rows;
 
-import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
@@ -26,7 +26,10 @@ record HostChanges(StoreWrites writes, RowParts parts, RowRepair repair, Sleepin
         }
         return parts.rows()
                 .read(before.name())
-                .handleAsync((row, unknown) -> row != null && row.filter(found -> wasTaken(found, before)).isPresent(), Runnable::run)
+                .handleAsync(
+                        (row, unknown) -> row != null
+                                && row.filter(found -> wasTaken(found, before)).isPresent(),
+                        Runnable::run)
                 .thenComposeAsync(
                         taken -> {
                             if (!taken) {

@@ -132,11 +132,14 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
 
     /** Copies a change into the map, unless this node is a standby, whose map nobody reads. */
     CompletableFuture<Outcome> publish(@Nullable ChildRecord likely, ChildRecord record) {
-        return context().leases().isAdmitted()
-                        || !leases().arePermitted()
-                        || context().directory().knowsActiveNode()
+        return context().leases().isAdmitted() || !isStandbyAlone()
                 ? hints.publish(likely, record)
                 : CompletableFuture.completedFuture(Outcome.of(false, null));
+    }
+
+    private boolean isStandbyAlone() {
+        return !Objects.requireNonNull(context().guard().standing()).isListed()
+                && !context().directory().knowsActiveNode();
     }
 
     /** Completes when the map has a change, or this time is over. Does not wait for a map that may hang. */

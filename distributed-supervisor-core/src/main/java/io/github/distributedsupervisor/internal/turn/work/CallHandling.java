@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.turn.work;
 
-import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
@@ -33,6 +32,7 @@ import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Retry;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.state.EntityOwner;
 import io.github.distributedsupervisor.internal.turn.state.OnceCalls;
+import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -479,7 +479,7 @@ public final class CallHandling {
         @Override
         public void release(@Nullable Throwable failure) {
             Reply sent = failure == null ? reply : replyAfter(failure);
-measure.run();
+            measure.run();
             delivery.reply(sent);
             for (int i = 0; i < repetitions.size(); i++) { // allocates nothing, because each call passes here
                 repetitions.get(i).reply(sent);
@@ -491,8 +491,9 @@ measure.run();
             if (FailureText.unwrapped(failure) instanceof NotCommittedException certain
                     && delivery.envelope().kind() != Envelope.Kind.INVOKE_ONCE) {
                 return Reply.Failed.of(
-                        new RetryLaterException("the method of child '" + delivery.envelope().name()
-                                + "' has run, but its last change is not saved, because " + certain.getMessage()),
+                        new RetryLaterException("the method of child '"
+                                + delivery.envelope().name() + "' has run, but its last change is not saved, because "
+                                + certain.getMessage()),
                         false);
             }
             return new Reply.Lost(
