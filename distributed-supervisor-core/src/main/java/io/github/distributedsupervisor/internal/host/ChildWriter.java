@@ -85,9 +85,6 @@ final class ChildWriter {
     /** Whether the record is no longer this node's, or it is not known what a write has left in it. */
     private volatile boolean replaced;
 
-    /** Whether it was found to be replaced before a write was sent, so that neither this nor any later one is saved. */
-    private volatile boolean takenBeforeWrite;
-
     /** The text of the {@link LeasePromise} that the claim has made, and that each write keeps; null without one. */
     private final @Nullable String promise;
 
@@ -286,8 +283,8 @@ final class ChildWriter {
     }
 
     private void begin(ByChild write) {
-        if (record.host() == null) { // only code that has ignored its stop can come so late
-            fail(write);
+        if (replaced || record.host() == null) { // without a host, only code that has ignored its stop comes so late
+            fail(write, heldAlone);
         } else {
             attempt(
                     record,
@@ -300,8 +297,7 @@ final class ChildWriter {
 
     private void ended(ByChild write, @Nullable Outcome outcome) {
         if (outcome == null || !outcome.applied()) {
-            takenBeforeWrite |= outcome != null && outcome.wasNeverSent();
-            fail(write);
+            fail(write, outcome != null && outcome.wasNeverSent());
             return;
         }
         ChildChange change = write.change;
@@ -337,9 +333,9 @@ final class ChildWriter {
         }
     }
 
-    private void fail(ByChild write) {
-        Exception why =
-                takenBeforeWrite ? new NotCommittedException("another node has taken the child") : wasReplaced();
+    /** @param certain whether its callers may be told that it is not saved */
+    private void fail(ByChild write, boolean certain) {
+        Exception why = certain ? new NotCommittedException("its node has lost the child") : wasReplaced();
         write.awaited.forEach(each -> each.confirmed().completeExceptionally(why));
         next(false);
     }

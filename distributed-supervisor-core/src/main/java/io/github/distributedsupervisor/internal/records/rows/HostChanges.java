@@ -102,7 +102,7 @@ record HostChanges(StoreWrites writes, RowParts parts, RowRepair repair, Sleepin
                 published.thenRunAsync(() -> parts.hints().dropSoon(next), Runnable::run);
             }
         }
-        return parts.awaitMap(runsOn ? RUNNING_MILLIS : RowAcquirer.MAP_MILLIS, published)
+        return parts.awaitMap(before, runsOn ? RUNNING_MILLIS : RowAcquirer.MAP_MILLIS, published)
                 .thenApplyAsync(inTime -> saved, Runnable::run);
     }
 

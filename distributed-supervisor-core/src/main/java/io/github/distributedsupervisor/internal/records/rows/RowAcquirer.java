@@ -57,7 +57,7 @@ final class RowAcquirer {
         if (LeasePromise.leaseOf(update) == null && !isByLease(expected, update)) {
             return parts.map().read(update.name());
         }
-        return parts.leases().mapMayHang() || !parts.isActive()
+        return parts.skipsMap(update) || !parts.isActive()
                 ? CompletableFuture.completedFuture(null)
                 : timer.limit(parts.map().read(update.name()), ENTRY_MILLIS)
                         .exceptionallyAsync(silence -> null, Runnable::run);
@@ -192,7 +192,7 @@ final class RowAcquirer {
                             }
                             parts.rows().writes.losses().saved(next);
                             ChildRecord likely = before != null && parts.needsEntry(before) ? before : null;
-                            return parts.awaitMap(MAP_MILLIS, parts.publish(likely, next))
+                            return parts.awaitMap(next, MAP_MILLIS, parts.publish(likely, next))
                                     .thenApplyAsync(
                                             inTime -> Outcome.of(true, next).stored(true), Runnable::run);
                         },

@@ -142,9 +142,15 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
                 && !context().directory().knowsActiveNode();
     }
 
-    /** Completes when the map has a change, or this time is over. Does not wait for a map that may hang. */
-    CompletableFuture<?> awaitMap(long millis, CompletableFuture<?> change) {
-        return change.isDone() || leases().mapMayHang()
+    /** Whether a change of this child goes on without the map. Its callers then do not use that either, or it may hang. */
+    boolean skipsMap(ChildRecord record) {
+        return leases().mapMayHang()
+                || (LeasePromise.leaseOf(record) != null && leases().situation().direct());
+    }
+
+    /** Completes when the map has the change of a child, or this time is over. */
+    CompletableFuture<?> awaitMap(ChildRecord record, long millis, CompletableFuture<?> change) {
+        return change.isDone() || skipsMap(record)
                 ? CompletableFuture.completedFuture(true)
                 : context().threads().timer().within(millis, change);
     }

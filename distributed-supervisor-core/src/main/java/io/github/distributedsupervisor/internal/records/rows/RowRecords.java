@@ -359,7 +359,7 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
                 .delete(tombstone)
                 .thenComposeAsync(
                         deleted -> parts.awaitMap(
-                                RowAcquirer.MAP_MILLIS, parts.hints().drop(tombstone)),
+                                tombstone, RowAcquirer.MAP_MILLIS, parts.hints().drop(tombstone)),
                         Runnable::run);
     }
 
