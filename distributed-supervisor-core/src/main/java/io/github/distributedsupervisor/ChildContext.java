@@ -5,6 +5,8 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
@@ -15,7 +17,7 @@ import java.util.function.Consumer;
  * which is valid until the instance has stopped. Timers run like messages: one at a time, and never while the child
  * handles a message.
  *
- * <p>Call {@link #checkpoint}, {@code consume}, {@link #remind} and {@link #cancelReminder} only from the child's own
+ * <p>Call {@link #checkpoint}, {@code consume}, {@code watch}, {@link #remind} and {@link #cancelReminder} only from the child's own
  * methods and timers. All other methods may be called on any thread.
  */
 public interface ChildContext {
@@ -139,6 +141,49 @@ public interface ChildContext {
      * @throws IllegalStateException when this is not called on the child's own thread
      */
     <T> Consumption consume(CompletionStage<T> source, Consumer<? super T> onResult, Consumer<Throwable> onError);
+
+    /**
+     * Tells this child whether a worker or a registration is present, and then each time that it comes or goes. If it is
+     * absent at first, the reason is {@link PresenceChange.Reason#UNKNOWN UNKNOWN}. See {@link #watchPrefix(String, Consumer)} for the rules.
+     *
+     * @param name the name; it need not exist yet
+     * @param listener gets the changes
+     * @return ends the watch
+     * @throws IllegalStateException when this is not called on the child's own thread, or by an entity after its start
+     * @since 0.8.0
+     */
+    Watch watch(String name, Consumer<? super PresenceChange> listener);
+
+    /**
+     * Like {@link DistributedSupervisor#watchPrefix}, but hands each change to this child as if it were a message. The listener
+     * can change the state, and an exception from it is a crash.
+     *
+     * <p>The watch keeps the child awake, and ends with this instance. So begin it in {@link Child#onStart}: after a move or a
+     * restart, the next instance then learns all that is present. If the child saves these names, use {@link
+     * #watchPrefix(String, Collection, Consumer)}.
+     *
+     * @param prefix the beginning of the names, with the ids as they were written; empty for all
+     * @param listener gets the changes
+     * @return ends the watch
+     * @throws IllegalStateException when this is not called on the child's own thread, or by an entity after its start
+     * @since 0.8.0
+     */
+    default Watch watchPrefix(String prefix, Consumer<? super PresenceChange> listener) {
+        return watchPrefix(prefix, List.of(), listener);
+    }
+
+    /**
+     * Like {@link #watchPrefix(String, Consumer)}, for a child that knows some names from an earlier instance. The listener
+     * also learns which of them have gone meanwhile, with the reason {@link PresenceChange.Reason#UNKNOWN UNKNOWN}.
+     *
+     * @param prefix the beginning of the names
+     * @param known the names that the child takes to be present. They are copied, and those without the prefix are ignored
+     * @param listener gets the changes
+     * @return ends the watch
+     * @throws IllegalStateException when this is not called on the child's own thread, or by an entity after its start
+     * @since 0.8.0
+     */
+    Watch watchPrefix(String prefix, Collection<String> known, Consumer<? super PresenceChange> listener);
 
     /**
      * Runs {@link Child#onSchedule} once, after some time. Unlike a {@linkplain #schedule timer}, a reminder belongs to

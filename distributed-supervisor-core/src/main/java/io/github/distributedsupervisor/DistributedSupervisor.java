@@ -13,7 +13,9 @@ import io.github.distributedsupervisor.exception.DifferentArgumentsException;
 import io.github.distributedsupervisor.exception.DifferentSettingsException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.exception.NameTakenException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +107,7 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @param spec describes the child
      * @return its reference
      * @throws ChildAlreadyStartedException when the name is taken
+     * @throws NameTakenException when an object is {@linkplain #register registered} under the name
      * @throws ChildStartException when the child failed to start; its name is free again
      * @throws ChildDeclinedException when {@link Child#onStart} declined to start
      * @throws ChildUnavailableException when the start was not confirmed within the {@linkplain
@@ -348,7 +352,7 @@ public interface DistributedSupervisor extends AutoCloseable {
     ChildRef ref(String name);
 
     /**
-     * Lets callers use a child through an interface that its class implements.
+     * Lets callers use a child, or a {@linkplain #register registered object}, through an interface that its class implements.
      *
      * @param name the name
      * @param type the interface
@@ -424,6 +428,79 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @since 0.5.0
      */
     <T> T existingEntity(Class<T> api, String id);
+
+    /**
+     * Lets all nodes call an object of this node, such as an open connection, with {@link #child}. This needs no database.
+     *
+     * <pre>{@code
+     * Registration registration = supervisor.register("charger:17", Charger.class, socket).onReplaced(socket::close);
+     * }</pre>
+     *
+     * <p>The newest registration of a name wins, and the older one {@linkplain Registration#onReplaced is told}. This method returns
+     * when all nodes know the new one, but waits at most two seconds for a node that is silent. It also waits up to a second
+     * for the record of a child with that name. If a child turns out to have the name later, it replaces the registration.
+     *
+     * <p>Calls run one at a time on the threads of the children, with the context of their callers. A method that returns a
+     * future does not hold up later calls. An exception goes to the caller, and the registration stays. Only the methods of
+     * {@code api} can be called.
+     *
+     * <p>In an application with tenants, the registration belongs to the tenant of the current thread, or to the one that
+     * {@link EntityName#ofTenant} has put into its name. Only that tenant reaches it.
+     *
+     * @param name as for {@link #ref}; with tenants, it needs the form {@code kind:id}
+     * @param api the interface by which callers use the object
+     * @param object it stays on this node, and is never serialized
+     * @param <T> the interface
+     * @return close it when the object has ended
+     * @throws NameTakenException when a child has the name, is declared with it, or would be started by a message to it
+     * @throws OtherTenantException when the application has tenants, and neither the thread nor the name has one
+     * @throws NodeUnavailableException on a standby that cannot reach the active nodes
+     * @throws IllegalArgumentException when {@code api} is no interface, or has {@link Once} or a {@link RequestKey}
+     * @since 0.8.0
+     */
+    <T> Registration register(String name, Class<T> api, T object);
+
+    /**
+     * Like {@link #register}, without waiting. Use it on an event loop.
+     *
+     * @param name the name
+     * @param api the interface by which callers use the object
+     * @param object the object
+     * @param <T> the interface
+     * @return completes with the registration, or with a {@link NameTakenException}. If you cancel it before, the registration ends
+     * @since 0.8.0
+     */
+    <T> CompletableFuture<Registration> registerAsync(String name, Class<T> api, T object);
+
+    /**
+     * Tells a listener whether a worker or a registration is present, and then each time that it comes or goes. If it is absent
+     * at first, the reason is {@link PresenceChange.Reason#UNKNOWN UNKNOWN}. See {@link #watchPrefix} for the rules.
+     *
+     * @param name the name; it need not exist yet
+     * @param listener gets the changes
+     * @return ends the watch
+     * @throws IllegalArgumentException for the name of an entity
+     * @since 0.8.0
+     */
+    Watch watch(String name, Consumer<? super PresenceChange> listener);
+
+    /**
+     * Tells a listener of all running workers and all registrations whose names have a prefix, and then of each that comes
+     * or goes. Does not wait. A child uses {@link ChildContext#watchPrefix} instead.
+     *
+     * <p>The listener may miss a state in between, but always ends at the truth, as far as its node reaches the others. It gets
+     * one change at a time, on a thread of this library and with the context of the thread that calls this method. It may block.
+     * An exception is logged, and the watch goes on.
+     *
+     * <p>With a tenant, the watch shows only what belongs to that tenant, like {@link #children}. Without one, it shows all.
+     *
+     * @param prefix the beginning of the names, with the ids as they were written; empty for all
+     * @param listener gets the changes
+     * @return ends the watch
+     * @throws IllegalArgumentException when the prefix begins with the type of an entity and a colon
+     * @since 0.8.0
+     */
+    Watch watchPrefix(String prefix, Consumer<? super PresenceChange> listener);
 
     /**
      * Looks up a child.

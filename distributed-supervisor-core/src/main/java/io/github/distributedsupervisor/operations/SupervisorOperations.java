@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Operations for monitoring and maintenance of a cluster. They also work with very many children, because no node ever
@@ -321,6 +322,26 @@ public interface SupervisorOperations {
      * @return the current numbers by the ids of the nodes
      */
     Map<String, OpenStreams> streams();
+
+    /**
+     * Lists {@linkplain io.github.distributedsupervisor.DistributedSupervisor#register registrations} of the whole cluster,
+     * without asking other nodes. A thread with a tenant sees only those of that tenant.
+     *
+     * @param prefix the beginning of their names; empty for all
+     * @param after null for the first page, and otherwise {@link RegistrationPage#next} of the last one
+     * @param limit the size of the page, from 1 to 1,000
+     * @return the page
+     * @since 0.8.0
+     */
+    RegistrationPage registrations(String prefix, @Nullable String after, int limit);
+
+    /**
+     * Counts registrations and watches, without asking other nodes.
+     *
+     * @return the current numbers
+     * @since 0.8.0
+     */
+    PresenceCounts presence();
 
     /**
      * The backlog and the failures of durable messages.

@@ -61,6 +61,7 @@ final class WaitsAndQueues {
             "ElasticExecutor", // one entry for each child without a free thread
             "EventDispatcher", // see ListenerQueue
             "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped
+            "Exchange", // one round for each registration and watch that begins, for 2 s at most
             "ChildWriter", // a few changes of the host, and between two of them one change of the child
             "HeldAnswers", // mailbox.max-memory for all, and one answer more for each child
             "HintQueue", // for each child, the copies of its record that no later one replaces

@@ -1,8 +1,10 @@
 package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
+import io.github.distributedsupervisor.PresenceChange;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.content.Envelope.Kind;
 import io.github.distributedsupervisor.internal.turn.hosting.ReflectiveChildFactory;
@@ -186,6 +188,21 @@ public final class ChildProbe<C extends Child> {
      */
     public void advance(Duration duration) {
         lone().advance(duration);
+    }
+
+    /**
+     * Tells the child's {@linkplain ChildContext#watch watches} that a worker or a registration has come or gone. They hear
+     * nothing else, because the child is alone.
+     *
+     * @param change the change
+     * @throws IllegalStateException when no watch of the child covers its name
+     * @since 0.8.0
+     */
+    public void tellWatches(PresenceChange change) {
+        if (!lone().messages.watches.tell(change)) {
+            throw new IllegalStateException("child '" + life().name() + "' does not watch '" + change.name() + "'");
+        }
+        life().thread.runAll();
     }
 
     /**

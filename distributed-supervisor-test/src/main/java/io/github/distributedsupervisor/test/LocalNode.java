@@ -37,6 +37,7 @@ final class LocalNode implements LocalSending {
     final CallingThreads threads;
     final NodePlan plan;
     final CallerTransactions callers;
+    final LocalPresence presence;
     final Queue<Sent> sent = new ConcurrentLinkedQueue<>();
     private final Application application;
     private final ChildTypes types;
@@ -90,6 +91,7 @@ final class LocalNode implements LocalSending {
         // each batch has one message, because an entity is restored only between batches
         this.table = new MemoryMessages(rows, application.ofSenders(), application.policies(), null, 1);
         this.callers = new CallerTransactions(ThreadTransaction.load(), types, type -> false);
+        this.presence = new LocalPresence(this, events, supervisor);
     }
 
     synchronized LocalDelivery delivery() {
@@ -149,11 +151,16 @@ final class LocalNode implements LocalSending {
                         delivery().rows().copy()))
                 .orElse(fixture);
         resetTo(marked);
-        return () -> resetTo(marked);
+        Runnable registrations = presence.mark();
+        return () -> {
+            resetTo(marked);
+            registrations.run();
+        };
     }
 
     void reset() {
         resetTo(null);
+        presence.reset();
     }
 
     private void resetTo(@Nullable Fixture next) {

@@ -37,6 +37,8 @@ import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
+import io.github.distributedsupervisor.operations.PresenceCounts;
+import io.github.distributedsupervisor.operations.RegistrationPage;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import io.github.distributedsupervisor.operations.StuckChild;
@@ -52,6 +54,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The operations of a supervisor without a cluster. They answer like those of a single node. */
 record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements SupervisorOperations {
@@ -104,6 +107,16 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
     private ChildCounts counts() {
         return node.threads.get(() ->
                 node.used().map(children -> children.world.roster().counts()).orElse(new ChildCounts(Map.of())));
+    }
+
+    @Override
+    public RegistrationPage registrations(String prefix, @Nullable String after, int limit) {
+        return node.presence.presences.list(prefix, after, limit);
+    }
+
+    @Override
+    public PresenceCounts presence() {
+        return node.presence.presences.tracker().counts();
     }
 
     @Override

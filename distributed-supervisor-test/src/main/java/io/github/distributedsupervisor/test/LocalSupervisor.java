@@ -9,12 +9,16 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.PresenceChange;
+import io.github.distributedsupervisor.Registration;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.DifferentArgumentsException;
+import io.github.distributedsupervisor.internal.bridge.WatchSource;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
@@ -32,11 +36,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The supervisor that an application gets in a test without a cluster. */
-final class LocalSupervisor implements DistributedSupervisor {
+final class LocalSupervisor implements DistributedSupervisor, WatchSource {
 
     final LocalNode node;
 
@@ -75,6 +83,7 @@ final class LocalSupervisor implements DistributedSupervisor {
         scope.requireStart(tenant, address, spec.type());
         String name = address.name();
         return node.threads.get(() -> {
+            join(node.presence.presences.requireUnregistered(name));
             boolean missing = node.children().find(name).isEmpty();
             if (missing) {
                 node.children()
@@ -192,6 +201,40 @@ final class LocalSupervisor implements DistributedSupervisor {
     @Override
     public DurableMessages messages() {
         return new MessageSender(node, Duration.ZERO);
+    }
+
+    @Override
+    public <T> Registration register(String name, Class<T> api, T object) {
+        return join(registerAsync(name, api, object));
+    }
+
+    /** Without other nodes, such a future is complete at once. */
+    private static <T extends @Nullable Object> T join(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    @Override
+    public <T> CompletableFuture<Registration> registerAsync(String name, Class<T> api, T object) {
+        return node.presence.register(name, api, object);
+    }
+
+    @Override
+    public Watch watch(String name, Consumer<? super PresenceChange> listener) {
+        return node.presence.presences.watch(Wanted.name(name), listener);
+    }
+
+    @Override
+    public Watch watchPrefix(String prefix, Consumer<? super PresenceChange> listener) {
+        return node.presence.presences.watch(Wanted.prefix(prefix, List.of()), listener);
+    }
+
+    @Override
+    public Flow.Publisher<Supplier<List<PresenceChange>>> changesOf(Wanted wanted) {
+        return node.presence.presences.changesOf(wanted);
     }
 
     @Override

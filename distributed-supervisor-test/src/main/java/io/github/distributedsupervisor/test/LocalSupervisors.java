@@ -66,7 +66,10 @@ final class LocalSupervisors
         this.threads = new CallingThreads(
                 turns -> CallerUser.runWithout(() -> caller.runWithout(() -> TurnThread.run(turns))),
                 TurnThread::run,
-                () -> nodes.forEach(node -> node.used().ifPresent(children -> children.pass(Duration.ZERO))));
+                () -> nodes.forEach(node -> {
+                    node.presence.runAll();
+                    node.used().ifPresent(children -> children.pass(Duration.ZERO));
+                }));
     }
 
     @Override

@@ -35,8 +35,15 @@ record LocalTarget(
     private static final Duration STEP = Duration.ofMillis(10);
 
     @Override
-    public ProbedLife life() {
-        return lifeFor(context());
+    public Serving serving() {
+        Map<String, String> context = context();
+        return registeredFor(context) != null
+                ? new Serving(node.presence.streams, node.presence::runAll)
+                : lifeFor(context).channel.serving();
+    }
+
+    private @Nullable String registeredFor(Map<String, String> headers) {
+        return node.presence.nameFor(addressFor(headers), headers);
     }
 
     private Map<String, String> context() {
@@ -79,14 +86,15 @@ record LocalTarget(
         var unused = addressFor(all); // a node refuses at once too
         try {
             return node.threads.get(() -> {
-                ProbedLife life = lifeFor(all);
-                node.children().restores.beforeTurn(life);
-                CompletableFuture<@Nullable Object> answer = life.channel.ask(kind, message, declared, all);
-                for (long left = timeout.dividedBy(STEP);
-                        left > 0 && !answer.isDone() && life.status() == ChildStatus.RESTARTING;
-                        left--) {
-                    node.children().pass(STEP);
-                }
+                String registered = registeredFor(all);
+                CompletableFuture<@Nullable Object> answer = registered == null
+                        ? askChild(kind, message, declared, all)
+                        : node.children()
+                                .world
+                                .answerOf(
+                                        name,
+                                        declared,
+                                        replyTo -> node.presence.deliver(registered, kind, message, all, replyTo));
                 if (!answer.isDone()) {
                     CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
                             .execute(() -> answer.completeExceptionally(
@@ -100,11 +108,29 @@ record LocalTarget(
         }
     }
 
+    private CompletableFuture<@Nullable Object> askChild(
+            Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers) {
+        ProbedLife life = lifeFor(headers);
+        node.children().restores.beforeTurn(life);
+        CompletableFuture<@Nullable Object> answer = life.channel.ask(kind, message, declared, headers);
+        for (long left = timeout.dividedBy(STEP);
+                left > 0 && !answer.isDone() && life.status() == ChildStatus.RESTARTING;
+                left--) {
+            node.children().pass(STEP);
+        }
+        return answer;
+    }
+
     /** While the answer depends on another thread or a timer, the time of the children passes like the real one. */
     @Override
     public @Nullable Object call(Envelope.Kind kind, Object message, List<Class<?>> declared)
             throws ExecutionException {
         CurrentChild.requireNoTransaction(name, true);
+        if (node.threads.isInTurn()
+                && registeredFor(context()) != null
+                && CurrentChild.waiting().contains(name)) {
+            throw new CallCycleException("'" + name + "' would wait for itself; use a cast for one of these calls");
+        }
         if (node.threads.isInTurn()
                 && node.children()
                         .find(addressFor(context()).name())
@@ -133,6 +159,11 @@ record LocalTarget(
         requireNoTransaction(kind, message);
         Map<String, String> context = context();
         return node.threads.get(() -> {
+            String registered = registeredFor(context);
+            if (registered != null) {
+                node.threads.tell(() -> node.presence.deliver(registered, kind, message, context, reply -> {}));
+                return true;
+            }
             Optional<ProbedLife> found = receiver(context).filter(ProbedLife::takesMessages);
             found.ifPresent(node.children().restores::beforeTurn);
             found.ifPresent(life -> node.threads.tell(() -> life.channel.deliver(kind, message, context, reply -> {})));

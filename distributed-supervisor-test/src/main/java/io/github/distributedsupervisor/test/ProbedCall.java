@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.test;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.streams.MethodCall;
-import io.github.distributedsupervisor.test.internal.probe.TestThread;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,13 +30,13 @@ record ProbedCall(ProbedTarget target, Object message, List<Class<?>> declared) 
 
     @Override
     public CompletableFuture<@Nullable Object> sendCancellable() {
-        ProbedLife life = target.life();
-        CompletableFuture<@Nullable Object> sent = life.streams.cancellable(this);
+        ProbedTarget.Serving serving = target.serving();
+        CompletableFuture<@Nullable Object> sent = serving.streams().cancellable(this);
         CompletableFuture<@Nullable Object> answer = sent.copy();
         var unused = answer.whenCompleteAsync(
                 (value, failure) -> {
                     sent.cancel(true);
-                    life.thread.runAll();
+                    serving.runAll().run();
                 },
                 Runnable::run);
         return answer;
@@ -46,13 +45,13 @@ record ProbedCall(ProbedTarget target, Object message, List<Class<?>> declared) 
     @Override
     public Flow.Publisher<Object> publisher() {
         return subscriber -> {
-            ProbedLife life = target.life();
-            life.streams.publisher(this).subscribe(new Prompt(subscriber, life.thread));
-            life.thread.runAll();
+            ProbedTarget.Serving serving = target.serving();
+            serving.streams().publisher(this).subscribe(new Prompt(subscriber, serving.runAll()));
+            serving.runAll().run();
         };
     }
 
-    private record Prompt(Flow.Subscriber<? super Object> subscriber, TestThread thread)
+    private record Prompt(Flow.Subscriber<? super Object> subscriber, Runnable runAll)
             implements Flow.Subscriber<Object> {
 
         @Override
@@ -61,13 +60,13 @@ record ProbedCall(ProbedTarget target, Object message, List<Class<?>> declared) 
                 @Override
                 public void request(long count) {
                     subscription.request(count);
-                    thread.runAll();
+                    runAll.run();
                 }
 
                 @Override
                 public void cancel() {
                     subscription.cancel();
-                    thread.runAll();
+                    runAll.run();
                 }
             });
         }

@@ -44,22 +44,14 @@ final class ProbedChannel implements ProbedTarget {
     }
 
     @Override
-    public ProbedLife life() {
-        return life;
+    public Serving serving() {
+        return new Serving(life.streams, life.thread::runAll);
     }
 
     @Override
     public CompletableFuture<@Nullable Object> ask(
             Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers) {
-        CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
-        deliver(kind, message, headers, reply -> {
-            if (reply instanceof Reply.Answer answered) {
-                answer.complete(world.codec().decode(answered.payload().bytes(world.codec())));
-            } else if (!(reply instanceof Reply.Accepted)) {
-                answer.completeExceptionally(failureOf(reply, declared));
-            }
-        });
-        return answer;
+        return world.answerOf(name(), declared, replyTo -> deliver(kind, message, headers, replyTo));
     }
 
     @Override

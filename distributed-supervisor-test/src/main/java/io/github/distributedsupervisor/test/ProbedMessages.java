@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.NameRules;
+import io.github.distributedsupervisor.internal.bridge.WatchSource;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
 import io.github.distributedsupervisor.internal.calls.content.ChildMethods;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
@@ -49,6 +50,8 @@ final class ProbedMessages implements LocalSending {
                     + " constructor, or use @SupervisorClusterTest";
 
     /** Has the messages to the child. */
+    final ProbedWatches watches = new ProbedWatches();
+
     final MemoryMessages inbox = tableOf(new MessageRows());
 
     private final List<SentMessage> sent = new ArrayList<>();
@@ -100,17 +103,18 @@ final class ProbedMessages implements LocalSending {
 
     /** A supervisor that has nothing but {@code messages()} and {@code events()}. */
     DistributedSupervisor supervisor() {
-        if (!ChildClass.of(ofChild).transactional()) {
-            throw new IllegalStateException(NO_SUPERVISOR);
-        }
+        boolean sends = ChildClass.of(ofChild).transactional();
         return (DistributedSupervisor) Proxy.newProxyInstance(
                 DistributedSupervisor.class.getClassLoader(),
-                new Class<?>[] {DistributedSupervisor.class},
+                new Class<?>[] {DistributedSupervisor.class, WatchSource.class},
                 (proxy, method, arguments) -> {
-                    if (method.getName().equals("messages")) {
+                    if (method.getDeclaringClass() == WatchSource.class) {
+                        return method.invoke(watches, arguments);
+                    }
+                    if (sends && method.getName().equals("messages")) {
                         return MessageSender.of(this);
                     }
-                    if (method.getName().equals("events")) {
+                    if (sends && method.getName().equals("events")) {
                         return MessageSender.of(this).events();
                     }
                     throw new IllegalStateException(NO_SUPERVISOR);

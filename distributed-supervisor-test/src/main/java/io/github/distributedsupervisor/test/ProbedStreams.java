@@ -7,7 +7,7 @@ import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
-import io.github.distributedsupervisor.test.internal.probe.TestThread;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** The cluster of a child that is tested alone, as its streams see it: one node that is never lost. */
@@ -15,7 +15,7 @@ record ProbedStreams(Timer timer) implements Streams.Nodes {
 
     static final String NODE = "probe";
 
-    static Streams of(MessageCodec codec, TestThread thread, HandTime time) {
+    static Streams of(MessageCodec codec, Executor thread, HandTime time) {
         return new Streams(new Streams.Parts(
                 new ProbedStreams(time.timer()),
                 codec,

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.streams.Streams;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,11 @@ interface ProbedTarget {
 
     String name();
 
-    ProbedLife life();
+    /** The streams of a receiver, and an action that runs its waiting work. */
+    record Serving(Streams streams, Runnable runAll) {}
+
+    /** What serves the streams and cancellable calls. */
+    Serving serving();
 
     CompletableFuture<@Nullable Object> ask(
             Envelope.Kind kind, Object message, List<Class<?>> declared, Map<String, String> headers);

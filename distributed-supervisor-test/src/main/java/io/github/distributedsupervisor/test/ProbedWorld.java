@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,6 +52,20 @@ record ProbedWorld(
         return reply instanceof Reply.Refused
                 ? new ChildUnavailableException("child '" + child + "' has ended")
                 : Messenger.failureOf(child, reply);
+    }
+
+    /** Sends a call, and completes with what its reply means. */
+    CompletableFuture<@Nullable Object> answerOf(
+            String child, List<Class<?>> declared, Consumer<Consumer<Reply>> send) {
+        CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
+        send.accept(reply -> {
+            if (reply instanceof Reply.Answer answered) {
+                answer.complete(codec.decode(answered.payload().bytes(codec)));
+            } else if (!(reply instanceof Reply.Accepted)) {
+                answer.completeExceptionally(failureOf(child, reply, declared));
+            }
+        });
+        return answer;
     }
 
     boolean isShared() {

@@ -29,10 +29,12 @@ final class ChannelFailures {
     static SupervisorException unreachable(String name, Whereabouts.@Nullable Found found) {
         String refusal = found == null ? null : found.refusal();
         return refusal == null
-                ? new ChildNotFoundException("there is no child '" + name
-                        + "'; check the name. An entity has ended or never existed, and entity() would create it."
-                        + " If it is a worker, start it first, for example with getOrStart. Declared children"
-                        + " (ChildSpec beans and properties) start in the background: wait until whereis finds them")
+                ? new ChildNotFoundException(
+                        "there is no child '" + name
+                                + "'; check the name. An entity has ended or never existed, and entity() would create it."
+                                + " If it is a worker, start it first, for example with getOrStart. Declared children"
+                                + " (ChildSpec beans and properties) start in the background: wait until whereis finds them."
+                                + " A registered object is there only until it is closed or its node is lost, and only for its tenant")
                 : new ChildUnavailableException("child '" + name + "' " + refusal);
     }
 

@@ -151,7 +151,11 @@ public final class Messenger {
     }
 
     private TenantScope.Address addressOf(String name, Map<String, String> context) {
-        return scope.addressOf(name, scope.tenants().in(context));
+        String caller = scope.tenants().in(context);
+        TenantScope.Address child = scope.addressOf(name, caller);
+        String registered =
+                caller == null || child.owner() != null ? null : channels.whereabouts.registeredName(name, caller);
+        return registered == null ? child : new TenantScope.Address(registered, null);
     }
 
     public boolean creates() {

@@ -12,6 +12,11 @@ interface Whereabouts {
     /** Whether this node has a mailbox for the child now. */
     boolean isHere(String name);
 
+    /** The stored name of the object that a tenant has registered under this one; null for none. Runs user code. */
+    default @Nullable String registeredName(String name, String tenant) {
+        return null;
+    }
+
     /** Throws an exception when this node cannot know where children are. */
     default void requireAccess() {}
 

@@ -141,6 +141,11 @@ public class ChildHost {
         return children.view().size();
     }
 
+    /** The memory that all mailboxes of this node share. */
+    public SharedSpace mailboxSpace() {
+        return mailboxSpace;
+    }
+
     public ChildCatalog catalog() {
         return children.catalog;
     }

@@ -13,6 +13,7 @@ import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.placement.SameArguments;
+import io.github.distributedsupervisor.internal.presence.Presences;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -47,6 +48,7 @@ final class ChildStarter {
     private final SharedSpace.Part starting;
     private final Duration timeout;
     private final Executor blocking;
+    private final Presences presences;
 
     /**
      * @param specIfHere returns null unless this node runs a child
@@ -62,7 +64,9 @@ final class ChildStarter {
             Function<String, ChildRef> refs,
             SharedSpace space,
             Duration timeout,
-            Executor blocking) {
+            Executor blocking,
+            Presences presences) {
+        this.presences = presences;
         this.blocking = blocking;
         this.coordinators = coordinators;
         this.types = types;
@@ -195,6 +199,15 @@ final class ChildStarter {
     }
 
     private CompletableFuture<NodeReply> ask(
+            ChildSpec spec, Place place, CoordinatorClient.Sender<ChildRequest.Start> remote) {
+        CompletableFuture<?> free = presences.requireUnregistered(place.name());
+        // a batch may have left by the time that the name turns out to be free
+        return free.isDone() && !free.isCompletedExceptionally()
+                ? askCoordinator(spec, place, remote)
+                : free.thenComposeAsync(none -> askCoordinator(spec, place, coordinators::send), blocking);
+    }
+
+    private CompletableFuture<NodeReply> askCoordinator(
             ChildSpec spec, Place place, CoordinatorClient.Sender<ChildRequest.Start> remote) {
         String name = spec.name().orElseThrow();
         StoredSpec stored = scope.startedBy(place.tenant(), place.address(), types.stored(spec, place.name()));

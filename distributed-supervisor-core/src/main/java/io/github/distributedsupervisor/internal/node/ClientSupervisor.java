@@ -9,8 +9,11 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.PresenceChange;
+import io.github.distributedsupervisor.Registration;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -223,6 +227,26 @@ final class ClientSupervisor implements DistributedSupervisor {
     @Override
     public boolean releaseFromQuarantine(String name) {
         return joined().releaseFromQuarantine(name);
+    }
+
+    @Override
+    public <T> Registration register(String name, Class<T> api, T object) {
+        return joined().register(name, api, object);
+    }
+
+    @Override
+    public <T> CompletableFuture<Registration> registerAsync(String name, Class<T> api, T object) {
+        return joined().registerAsync(name, api, object);
+    }
+
+    @Override
+    public Watch watch(String name, Consumer<? super PresenceChange> listener) {
+        return joined().watch(name, listener);
+    }
+
+    @Override
+    public Watch watchPrefix(String prefix, Consumer<? super PresenceChange> listener) {
+        return joined().watchPrefix(prefix, listener);
     }
 
     @Override

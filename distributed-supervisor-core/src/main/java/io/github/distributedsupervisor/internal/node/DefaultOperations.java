@@ -42,6 +42,8 @@ import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.PlacementExplanation;
+import io.github.distributedsupervisor.operations.PresenceCounts;
+import io.github.distributedsupervisor.operations.RegistrationPage;
 import io.github.distributedsupervisor.operations.SavedState;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import io.github.distributedsupervisor.operations.StuckChild;
@@ -97,6 +99,16 @@ final class DefaultOperations
     public NodeReport local() {
         return parts.queries()
                 .report(parts.node().isDrained(), parts.context().upkeep().storeReport());
+    }
+
+    @Override
+    public RegistrationPage registrations(String prefix, @Nullable String after, int limit) {
+        return parts.presences().list(prefix, after, limit);
+    }
+
+    @Override
+    public PresenceCounts presence() {
+        return parts.presences().tracker().counts();
     }
 
     @Override

@@ -8,8 +8,11 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
 import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.PresenceChange;
+import io.github.distributedsupervisor.Registration;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
@@ -17,6 +20,7 @@ import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.Pausable;
 import io.github.distributedsupervisor.internal.bridge.WarmUp;
+import io.github.distributedsupervisor.internal.bridge.WatchSource;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.Messenger;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
@@ -35,6 +39,7 @@ import io.github.distributedsupervisor.internal.placement.ChildQueries;
 import io.github.distributedsupervisor.internal.placement.DeclarationWatch;
 import io.github.distributedsupervisor.internal.placement.decisions.Audit;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.presence.Presences;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
@@ -61,6 +66,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +76,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the public API: checks arguments, delegates to the other classes, and converts their replies into results
  * and exceptions.
  */
-public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, Pausable {
+public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, Pausable, WatchSource {
 
     private final String name;
     final Parts parts;
@@ -96,6 +103,7 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
             IntSupplier unconvertedRecords,
             Supplier<Set<String>> storedNames,
             Messenger messenger,
+            Presences presences,
             Channels channels,
             MessageSender.@Nullable Parts messages,
             @Nullable EntityRenamer renamer,
@@ -134,7 +142,8 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
                 this::ref,
                 parts.channels().capacity().space(),
                 settings.startTimeout(),
-                parts.threads().callbacks());
+                parts.threads().callbacks(),
+                parts.presences());
         this.descriptions = new ChildDescriptions(
                 parts.directory(), settings.sweepInterval().toMillis());
         this.operations = new DefaultOperations(parts, descriptions, child -> terminate(child, 0));
@@ -340,6 +349,45 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
     }
 
     @Override
+    public <T> Registration register(String registered, Class<T> api, T object) {
+        parts.context().guard().requireAccess();
+        CompletableFuture<Registration> registration =
+                parts.presences().register(registered, api, object, Runnable::run);
+        try {
+            return join(registration);
+        } catch (RuntimeException e) {
+            // after an interruption, nobody else could close it
+            var unused = registration.thenAcceptAsync(Registration::close, Runnable::run);
+            throw e;
+        }
+    }
+
+    @Override
+    public <T> CompletableFuture<Registration> registerAsync(String registered, Class<T> api, T object) {
+        parts.context().guard().requireAccess();
+        Map<String, String> context = parts.scope().contexts().capture(registered);
+        Executor completer = completion -> parts.threads()
+                .callbacks()
+                .execute(() -> parts.scope().contexts().completeFor(context, completion));
+        return parts.presences().register(registered, api, object, completer);
+    }
+
+    @Override
+    public Watch watch(String watched, Consumer<? super PresenceChange> listener) {
+        return parts.presences().watch(Wanted.name(watched), listener);
+    }
+
+    @Override
+    public Watch watchPrefix(String prefix, Consumer<? super PresenceChange> listener) {
+        return parts.presences().watch(Wanted.prefix(prefix, List.of()), listener);
+    }
+
+    @Override
+    public Flow.Publisher<Supplier<List<PresenceChange>>> changesOf(Wanted wanted) {
+        return parts.presences().changesOf(wanted);
+    }
+
+    @Override
     public Optional<ChildInfo> whereis(String child) {
         TenantScope.Address address = parts.scope().addressOfOperation(EntityName.stored(child));
         Optional<ChildRecord> found = reads.record(reads.locate(address));
@@ -454,6 +502,7 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
     public void close() {
         boolean first = true;
         try {
+            NodeRuntime.await(parts.presences().close(), Presences.ROUND_MILLIS);
             first = parts.node().close(parts.channels()::hasUnsentCasts);
         } finally {
             if (first) {

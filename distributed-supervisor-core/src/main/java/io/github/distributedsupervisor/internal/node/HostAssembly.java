@@ -33,7 +33,8 @@ record HostAssembly(
         CallRules calls,
         @Nullable Observing observing,
         SharedSpace space,
-        ProcessServices ofListeners) {
+        ProcessServices ofListeners,
+        ProcessServices withoutLease) {
 
     static HostAssembly of(Foundation base, ClusterAssembly cluster) {
         NodePlan plan = base.plan();
@@ -80,7 +81,7 @@ record HostAssembly(
                 threads,
                 base.time(),
                 settings));
-        return new HostAssembly(host, streams, calls, observing, space, ofShort);
+        return new HostAssembly(host, streams, calls, observing, space, ofShort, withPermit.apply(() -> true));
     }
 
     private static BiFunction<ChildRecord, Mailbox, RunningChild> processes(

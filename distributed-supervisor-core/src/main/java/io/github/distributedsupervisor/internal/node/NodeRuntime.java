@@ -206,7 +206,7 @@ final class NodeRuntime implements LocalNode {
         awaitWhile(() -> guard.waitMillis(hold) > 0, hold);
     }
 
-    private static void await(CompletableFuture<?> answers, long millis) {
+    static void await(CompletableFuture<?> answers, long millis) {
         try {
             answers.get(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.node;
 
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
@@ -7,10 +8,13 @@ import io.github.distributedsupervisor.internal.calls.Bottlenecks;
 import io.github.distributedsupervisor.internal.calls.CallerTransactions;
 import io.github.distributedsupervisor.internal.calls.Channels;
 import io.github.distributedsupervisor.internal.calls.Messenger;
+import io.github.distributedsupervisor.internal.calls.RegisteredWhereabouts;
 import io.github.distributedsupervisor.internal.calls.RegistryWhereabouts;
 import io.github.distributedsupervisor.internal.calls.RequestLimit;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.TimeoutCauses;
+import io.github.distributedsupervisor.internal.calls.content.Envelope;
+import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.delivery.Borrower;
@@ -25,6 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +42,8 @@ record SenderAssembly(
         Bottlenecks bottlenecks,
         TimeoutCauses causes) {
 
-    static SenderAssembly of(Foundation base, ClusterAssembly cluster, HostAssembly children) {
+    static SenderAssembly of(
+            Foundation base, ClusterAssembly cluster, HostAssembly children, PresenceAssembly presence) {
         NodePlan plan = base.plan();
         Settings settings = plan.settings();
         ClusterDatabase database = plan.database();
@@ -45,7 +52,7 @@ record SenderAssembly(
         NodeDirectory directory = context.directory();
         ChildHost host = children.host();
         TenantScope scope = new TenantScope(base.types(), children.calls().contexts(), separatedBy(directory));
-        RegistryWhereabouts whereabouts = new RegistryWhereabouts(
+        RegistryWhereabouts ofChildren = new RegistryWhereabouts(
                 directory,
                 cluster.records(),
                 host,
@@ -57,11 +64,19 @@ record SenderAssembly(
                 threads.timer(),
                 scope.tenants(),
                 threads.callbacks());
+        RegisteredWhereabouts whereabouts = new RegisteredWhereabouts(
+                presence.presences(),
+                ofChildren,
+                cluster.records(),
+                presence.links()::whyNoRecords,
+                name -> base.types().startsOnDemand(name) || scope.separates(MessageTable.typeOf(name)),
+                threads.timer());
+        BiConsumer<Envelope, Consumer<Reply>> mailboxes = presence.before(host::deliver);
         Channels channels = base.channels()
                 .set(new Channels(
                         directory::self,
                         whereabouts,
-                        (to, envelope, replyTo) -> children.streams().transmit(to, envelope, replyTo, host::deliver),
+                        (to, envelope, replyTo) -> children.streams().transmit(to, envelope, replyTo, mailboxes),
                         base.time(),
                         threads.timer(),
                         new Channels.Capacity(settings.mailboxCapacity(), settings.maxInFlight(), children.space()),

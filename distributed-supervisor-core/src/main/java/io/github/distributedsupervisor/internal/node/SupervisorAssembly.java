@@ -12,7 +12,6 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.time.ClockWatch;
 import io.github.distributedsupervisor.internal.transport.DisconnectedMembers;
-import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,7 +57,8 @@ public final class SupervisorAssembly {
         Foundation base = Foundation.of(plan);
         ClusterAssembly cluster = ClusterAssembly.of(base);
         HostAssembly children = HostAssembly.of(base, cluster);
-        SenderAssembly senders = SenderAssembly.of(base, cluster, children);
+        PresenceAssembly presence = PresenceAssembly.of(base, cluster, children);
+        SenderAssembly senders = SenderAssembly.of(base, cluster, children, presence);
         Settings settings = plan.settings();
         ThreadPools threads = base.threads();
         NodeContext context = cluster.context();
@@ -105,6 +105,7 @@ public final class SupervisorAssembly {
                                         .orElse(0),
                                 database == null ? Set::of : database::names,
                                 senders.messenger(),
+                                presence.presences(),
                                 base.channels().get(),
                                 senders.messages(),
                                 migration == null ? null : migration.renamer,
@@ -115,8 +116,9 @@ public final class SupervisorAssembly {
         // all parts exist, so they may begin to call each other
         base.watch().attach(parts.leaseThread());
         threads.timer().on(threads.readers()).repeat(HEAP_MILLIS, HEAP_MILLIS, cluster.records()::checkHeap);
-        cluster.transport().attach(new HazelcastTransport.ThroughStreams(children.streams(), parts.requests()));
+        cluster.transport().attach(presence.receiver(children.streams(), parts.requests()));
         runtime.attach();
+        presence.catchUp();
         base.channels().get().start();
         if (node instanceof ClientRuntime client) {
             client.beginSweeps(senders::sweepAsClient);

@@ -21,6 +21,7 @@ public final class EventDispatcher {
     private final List<ListenerQueue> queues;
     private final ThreadPoolExecutor executor;
     private final LongAdder dropped = new LongAdder();
+    private volatile SupervisorListener own = new SupervisorListener() {};
 
     public EventDispatcher(List<SupervisorListener> listeners, ThreadFactory threads) {
         this(listeners, threads, QUEUE, IDLE_MILLIS);
@@ -35,6 +36,11 @@ public final class EventDispatcher {
                 .toList();
     }
 
+    /** Sets the library's own listener for the events of children. It misses none, is called without a queue, and must not block. */
+    public void tellAtOnce(SupervisorListener listener) {
+        own = listener;
+    }
+
     /** Queues an event for all listeners. Returns at once. */
     public void dispatch(Consumer<SupervisorListener> event) {
         dispatch(0, event);
@@ -47,6 +53,7 @@ public final class EventDispatcher {
 
     /** Queues an event of a child for the listeners that want events of this child. Returns at once. */
     public void dispatch(String child, long extraBytes, Consumer<SupervisorListener> event) {
+        event.accept(own);
         for (ListenerQueue queue : queues) {
             if (queue.wants(child)) {
                 queue.offer(extraBytes, event);

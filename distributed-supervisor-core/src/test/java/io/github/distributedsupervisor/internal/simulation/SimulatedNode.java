@@ -187,13 +187,15 @@ final class SimulatedNode {
                         TYPES.known()),
                 time,
                 simulation);
+        EventDispatcher ofChildren =
+                simulation.presence == null ? NOBODY_LISTENS : new EventDispatcher(List.of(), Thread::new);
         this.host = new WeakHost(
                 new HostParts(
                         records,
                         transport::control,
                         (record, mailbox) -> SimulatedProcess.of(record, mailbox, this, simulation),
                         hostLinks,
-                        NOBODY_LISTENS,
+                        ofChildren,
                         threads,
                         time,
                         settings),
@@ -212,6 +214,9 @@ final class SimulatedNode {
                         update -> CompletableFuture.failedFuture(new AssertionError("there are no declarations")),
                         messages::sweep));
         messages.assemble(context, database);
+        if (simulation.presence != null) {
+            simulation.presence.assemble(this, context, host, ofChildren);
+        }
     }
 
     private TakenNames takenNames(NodeContext context) {

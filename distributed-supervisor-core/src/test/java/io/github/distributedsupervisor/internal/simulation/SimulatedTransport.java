@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.presence.Tracker;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.Receiver;
@@ -83,6 +84,26 @@ final class SimulatedTransport implements Transport {
 
     @Override
     public void deliver(String to, Envelope envelope, Consumer<Reply> replyTo) {
-        throw new UnsupportedOperationException("messages come by themselves");
+        if (!Tracker.isUpdate(envelope)) {
+            throw new UnsupportedOperationException("messages come by themselves");
+        }
+        if (node.over() || !node.hazelcast().sees(to)) {
+            replyTo.accept(Reply.Refused.NOT_HERE);
+        } else {
+            simulation.network.call(
+                    node,
+                    to,
+                    (other, reply) -> other.transport().updated(envelope, reply),
+                    replyTo,
+                    () -> replyTo.accept(new Reply.Lost("no answer")));
+        }
+    }
+
+    private void updated(Envelope update, Consumer<Reply> replyTo) {
+        if (receiver == null) {
+            replyTo.accept(Reply.Refused.NOT_HERE);
+        } else {
+            simulation.presence.trackerOf(node).receive(update, replyTo);
+        }
     }
 }

@@ -104,6 +104,10 @@ final class Simulation {
     @Nullable
     SimulatedMessages messages;
 
+    /** Null unless a test sets it, before the first node. */
+    @Nullable
+    SimulatedPresence presence;
+
     final Scenario scenario;
     final List<String> names;
     /** How long each run of the job takes; 0 for a random time. */
@@ -223,6 +227,9 @@ final class Simulation {
         new SimulatedClients(this).begin(FAULTS_UNTIL);
         if (messages != null) {
             messages.sendAtRandom(FAULTS_UNTIL);
+        }
+        if (presence != null) {
+            presence.actAtRandom(FAULTS_UNTIL);
         }
         faults.begin(FAULTS_UNTIL);
         if (database != null) {

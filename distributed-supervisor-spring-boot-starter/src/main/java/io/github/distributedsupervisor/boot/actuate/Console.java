@@ -173,6 +173,14 @@ final class Console implements InitializingBean, DisposableBean {
             case "differences" -> found(endpoint.about("declarations", "differences", text(request, "supervisor")));
             case "stuck" -> found(endpoint.about("children", "stuck", text(request, "supervisor")));
             case "streams" -> ask(request, supervisor -> supervisor.operations().streams());
+            case "registrations" ->
+                ask(
+                        request,
+                        supervisor -> Registrations.of(
+                                supervisor.operations(),
+                                Objects.requireNonNullElse(text(request, "prefix"), ""),
+                                null,
+                                20));
             case "work" -> ask(request, supervisor -> WorkViews.of(supervisor, trends));
             case "inbox" -> ask(request, supervisor -> MessageViews.inboxOf(supervisor, required(request, "name")));
             case "messages" ->

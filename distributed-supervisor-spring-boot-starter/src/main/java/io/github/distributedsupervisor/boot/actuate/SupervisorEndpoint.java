@@ -92,6 +92,7 @@ import org.springframework.context.ApplicationEventPublisher;
     Outcome.class,
     SpecDifference.class,
     Stuck.class,
+    Registrations.class,
     MessageViews.Backlog.class
 })
 public final class SupervisorEndpoint {
@@ -237,6 +238,7 @@ public final class SupervisorEndpoint {
      *     {@code declarations}, with the subject {@code differences}: the children that differ from their declarations.
      *     {@code messages}, with the subject {@code backlog}: the durable messages that wait or have failed.
      *     {@code children}, with the subject {@code stuck}: the children and listeners whose method has not returned.
+     *     {@code registrations}, with the beginning of their names or {@code all}: 100 registered objects and their nodes.
      *     {@code history}: what happened to a child. {@code nodes}: where the children of a node would run if it were
      *     lost
      * @param subject the name of the child; for {@code nodes}, the id, name or address of the node
@@ -248,7 +250,7 @@ public final class SupervisorEndpoint {
         return about(topic, subject, supervisor, null, null);
     }
 
-    /** The type and the cursor select failed messages. */
+    /** The type selects failed messages, and the cursor continues them or the registrations. */
     @Nullable
     Object about(
             String topic, String subject, @Nullable String supervisor, @Nullable String type, @Nullable String after) {
@@ -271,6 +273,8 @@ public final class SupervisorEndpoint {
                     subject.equals("differences") ? found.operations().differences() : null;
                 case "children" -> subject.equals("stuck") ? Stuck.allOf(found.operations()) : null;
                 case "messages" -> subject.equals("backlog") ? MessageViews.backlogOf(found, type, after) : null;
+                case "registrations" ->
+                    Registrations.of(found.operations(), subject.equals("all") ? "" : subject, after, 100);
                 case "nodes" ->
                     nodeOf(found, subject)
                             .map(node -> Forecast.of(found.operations().ifLost(node)))

@@ -28,6 +28,12 @@ enum SupervisorMeter {
             "Streams that the children of this node serve (side=served), and that its subscribers read (side=read).",
             "side"),
     STREAMS_BUFFERED("streams.buffered", Kind.GAUGE, "Bytes of the elements of streams that wait on this node."),
+    REGISTRATIONS_OPEN("registrations.open", Kind.GAUGE, "Objects that are registered on this node."),
+    REGISTRATIONS_REPLACED(
+            "registrations.replaced",
+            Kind.COUNTER,
+            "Registrations of this node whose name a newer one, or a child, has taken."),
+    WATCHES_OPEN("watches.open", Kind.GAUGE, "Watches of the beans and children of this node."),
     MESSAGES_BACKLOG(
             "messages.backlog",
             Kind.GAUGE,

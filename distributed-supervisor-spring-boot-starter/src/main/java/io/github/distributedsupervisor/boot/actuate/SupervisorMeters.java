@@ -107,6 +107,15 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
                 supervisor,
                 each -> (double) each.operations().localStreams().bufferedBytes(),
                 name);
+        SupervisorMeter.REGISTRATIONS_OPEN.gauge(
+                registry, supervisor, each -> each.operations().presence().registrations(), name);
+        SupervisorMeter.REGISTRATIONS_REPLACED.functionCounter(
+                registry,
+                supervisor,
+                each -> (double) each.operations().presence().replaced(),
+                name);
+        SupervisorMeter.WATCHES_OPEN.gauge(
+                registry, supervisor, each -> each.operations().presence().watches(), name);
         SupervisorMeter.STORE_UNSAVED.gauge(
                 registry, recent, report -> report.get().store().unsaved(), name);
         SupervisorMeter.RECORDS_UNCONVERTED.gauge(

@@ -8,12 +8,13 @@ import { showListeners } from './listeners.js';
 import { showMessages } from './messages.js';
 import { showNodes } from './nodes.js';
 import { select } from './parts.js';
+import { showRegistrations } from './registrations.js';
 import { model } from './sources.js';
 import { TYPED, showTable, startTable } from './table.js';
 import { showTypes } from './types.js';
 import { showWarnings } from './warnings.js';
 
-const PANELS = [showHeadline, showAbout, showWarnings, showNodes, showTypes, showListeners, showJobs, showMessages, showTable, showDrawer];
+const PANELS = [showHeadline, showAbout, showWarnings, showNodes, showTypes, showListeners, showJobs, showMessages, showRegistrations, showTable, showDrawer];
 
 function showAbout({ about: { value }, cluster }) {
   byId('confirm-go').disabled = Boolean(cluster.problem);

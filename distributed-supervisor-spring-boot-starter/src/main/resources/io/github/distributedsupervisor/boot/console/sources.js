@@ -67,6 +67,7 @@ const SOURCES = {
   events: { every: 5000, load: plain('children', () => ({ limit: 1, events: EVENTS })), subject: isMember },
   differences: { every: 5000, load: plain('differences'), subject: isMember },
   streams: { every: 2000, load: plain('streams'), subject: isMember },
+  registrations: { every: 2000, load: plain('registrations', () => ({ prefix: state.search })), subject: () => isMember() && `:${state.search}`, keeps: true },
   child: { every: 1000, load: readChild, subject: ofChild },
   inbox: { every: 2000, load: plain('inbox', named), subject: ofReceiver },
   history: { every: 1000, load: (signal) => read('history', named(), signal).catch(unlessMissing), subject: ofChild },

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.MemberTls;
+import io.github.distributedsupervisor.PresenceChange;
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
@@ -21,6 +22,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +129,25 @@ class ClientTest {
         assertThat(of(client).statistics().droppedMessages())
                 .as("only a node decides that a receiver is missing")
                 .isZero();
+    }
+
+    @Test
+    void clientsRegisterAndWatchLikeNodes() {
+        DistributedSupervisor node = of(start());
+        var first = start(CLIENT);
+        DistributedSupervisor second = of(start(CLIENT));
+        List<PresenceChange> changes = new CopyOnWriteArrayList<>();
+
+        of(first).register("socket:1", IntSupplier.class, () -> 1);
+        assertThat(second.child("socket:1", IntSupplier.class).getAsInt()).isOne();
+        assertThat(node.child("socket:1", IntSupplier.class).getAsInt()).isOne();
+        second.watch("socket:1", changes::add);
+        await().until(() -> changes.size() == 1);
+        first.close();
+
+        await().untilAsserted(() -> assertThat(changes)
+                .extracting(PresenceChange::reason)
+                .containsExactly(null, PresenceChange.Reason.NODE_STOPPED));
     }
 
     @Test

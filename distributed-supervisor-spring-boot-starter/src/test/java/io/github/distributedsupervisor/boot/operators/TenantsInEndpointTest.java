@@ -72,6 +72,7 @@ class TenantsInEndpointTest {
 
     private final DistributedSupervisor supervisor;
     private final MockMvcTester web;
+    private final MeterRegistry meters;
 
     static class Starts implements SupervisorListener {
 
@@ -91,6 +92,7 @@ class TenantsInEndpointTest {
     @Autowired
     TenantsInEndpointTest(DistributedSupervisor supervisor, WebApplicationContext context) {
         this.supervisor = supervisor;
+        this.meters = context.getBean(MeterRegistry.class);
         this.web = MockMvcTester.from(
                 context, builder -> builder.addFilters(OTHER_TENANT).build());
     }
@@ -125,6 +127,27 @@ class TenantsInEndpointTest {
 
     private static void assertAnswer(MvcTestResult answer, int status, String text) {
         assertThat(answer).hasStatus(status).bodyText().contains(text);
+    }
+
+    @Test
+    void listsTheRegistrationsOfAllTenants() {
+        runAs("acme", () -> supervisor.register("socket:a/1", Runnable.class, () -> {}));
+        runAs("globex", () -> supervisor.register("socket:b/1", Runnable.class, () -> {}));
+
+        assertThat(get(ENDPOINT + "/registrations/all"))
+                .bodyJson()
+                .isLenientlyEqualTo("{total: 2, items: [{name: 'socket:~(acme)a/1'}, {name: 'socket:~(globex)b/1'}]}");
+        assertThat(get(ENDPOINT + "/registrations/socket?id={id}", "b/"))
+                .bodyJson()
+                .isLenientlyEqualTo("{items: [{name: 'socket:~(globex)b/1'}]}");
+        assertThat(get(DATA + "registrations?prefix={prefix}", "socket:a"))
+                .bodyJson()
+                .isLenientlyEqualTo("{total: 2, items: [{name: 'socket:~(acme)a/1'}]}");
+        assertAnswer(get(DATA + "registrations"), 200, supervisor.nodes().get(0).name());
+        assertThat(meters.get("distributed.supervisor.registrations.open")
+                        .gauge()
+                        .value())
+                .isEqualTo(2);
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.test.SentMessage;
 import io.github.distributedsupervisor.test.TestSupervisor;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,16 @@ class TenantsInKitTest {
 
     private Cart send(String id) {
         return supervisor.messages().to(Cart.class, id);
+    }
+
+    @Test
+    void keepsTheRegistrationsOfTenantsApart() {
+        IntSupplier socket = supervisor.child("socket:1", IntSupplier.class);
+        supervisor.register("socket:1", IntSupplier.class, () -> 1);
+        runAs("globex", () -> supervisor.register("socket:1", IntSupplier.class, () -> 2));
+
+        assertThat(socket.getAsInt()).isOne();
+        runAs("globex", () -> assertThat(socket.getAsInt()).isEqualTo(2));
     }
 
     @Test

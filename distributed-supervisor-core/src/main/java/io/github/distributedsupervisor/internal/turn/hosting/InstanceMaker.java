@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.turn.hosting;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
+import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,11 @@ public interface InstanceMaker {
     /** Class names of the unchecked exceptions that are answers, in addition to those that the child's class lists. */
     default Set<String> answers() {
         return Set.of();
+    }
+
+    /** What the annotations on the class of the object say. */
+    default ChildClass traitsOf(Class<?> type) {
+        return ChildClass.of(type);
     }
 
     /** The factory that creates the child; null without one. */

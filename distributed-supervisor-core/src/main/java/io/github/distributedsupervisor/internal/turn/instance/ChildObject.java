@@ -64,7 +64,7 @@ public final class ChildObject {
         Child made = Objects.requireNonNull(maker.make(), "the factory returned null");
         child = made;
         type = classOf(made);
-        ChildClass found = ChildClass.of(type);
+        ChildClass found = maker.traitsOf(type);
         if (found.durable() && !found.transactional() && !(made instanceof Stateful)) {
             throw new IllegalStateException("child '" + name + "' is @Durable, but has no state; implement Stateful");
         }

@@ -7,9 +7,11 @@ import io.github.distributedsupervisor.ChildRef;
 import io.github.distributedsupervisor.Consumption;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.PresenceChange;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import io.github.distributedsupervisor.internal.bridge.CurrentRun;
@@ -17,6 +19,7 @@ import io.github.distributedsupervisor.internal.bridge.JobContext;
 import io.github.distributedsupervisor.internal.bridge.Numbered;
 import io.github.distributedsupervisor.internal.bridge.SupervisorOfChild;
 import io.github.distributedsupervisor.internal.bridge.TenantRef;
+import io.github.distributedsupervisor.internal.bridge.WatchSource;
 import io.github.distributedsupervisor.internal.records.Recurrence;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.turn.Turns;
@@ -31,6 +34,7 @@ import io.github.distributedsupervisor.internal.turn.work.Consuming;
 import io.github.distributedsupervisor.internal.turn.work.MessageTurn;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -308,6 +312,32 @@ final class ProcessContext implements ChildContext, JobContext {
     public <T> Consumption consume(
             CompletionStage<T> source, Consumer<? super T> onResult, Consumer<Throwable> onError) {
         return consume(Consuming.publisherOf(source), onResult, onError, () -> {});
+    }
+
+    @Override
+    public Watch watch(String name, Consumer<? super PresenceChange> listener) {
+        return watch(WatchSource.Wanted.name(name), listener);
+    }
+
+    @Override
+    public Watch watchPrefix(String prefix, Collection<String> known, Consumer<? super PresenceChange> listener) {
+        return watch(WatchSource.Wanted.prefix(prefix, known), listener);
+    }
+
+    private Watch watch(WatchSource.Wanted wanted, Consumer<? super PresenceChange> listener) {
+        Objects.requireNonNull(listener, "listener");
+        requireOwnThread("watch");
+        if (setInStart == null && parts.child().traits().entity()) {
+            throw new IllegalStateException(
+                    "entity '" + name() + "' can begin a watch only in onStart, because a watch is"
+                            + " not saved: a deployment, a move or a rollback ends it");
+        }
+        Consumption changes = consume(
+                ((WatchSource) services.supervisor().get()).changesOf(wanted),
+                some -> some.get().forEach(listener),
+                never -> {},
+                () -> {});
+        return changes::cancel;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.InvalidNameException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.exception.NameTakenException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
@@ -45,7 +46,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
  *   <tr><th>Status <th>Cause
  *   <tr><td>400 <td>an invalid name or id, or a missing key
  *   <tr><td>404 <td>{@code ChildNotFoundException}, {@code OtherTenantException}, or a stream whose child was terminated before its first element
- *   <tr><td>409 <td>{@code ChildAlreadyStartedException}
+ *   <tr><td>409 <td>{@code ChildAlreadyStartedException}, {@code NameTakenException}
  *   <tr><td>410 <td>{@code AnswerNotKeptException}: the request was carried out, and must not be sent again
  *   <tr><td>422 <td>a key that was used for a different request
  *   <tr><td>503 with {@code Retry-After} <td>The call was not delivered: {@code ChildUnavailableException},
@@ -110,7 +111,7 @@ record CallProblem(ProblemDetail body, HttpHeaders headers) {
                     ? with(HttpStatusCode.valueOf(422), "The key was already used for a different request.")
                     : with(HttpStatus.BAD_REQUEST, "The request needs a key.");
         }
-        if (failure instanceof ChildAlreadyStartedException) {
+        if (failure instanceof ChildAlreadyStartedException || failure instanceof NameTakenException) {
             return with(HttpStatus.CONFLICT, "This id is taken.");
         }
         if (failure instanceof AnswerNotKeptException) {
