@@ -36,11 +36,11 @@ final class AvailabilityTable {
                 : gap + " (" + failed + " of " + outcomes.of(work).count() + ")";
     }
 
-    private static String database() {
+    static String database() {
         return switch (System.getProperty("mariadb.product", "")) {
             case "mariadb" -> "MariaDB";
             case "mysql" -> "MySQL";
-            default -> "PostgreSQL";
+            default -> Shop.POOLED ? "PgBouncer" : "PostgreSQL";
         };
     }
 }

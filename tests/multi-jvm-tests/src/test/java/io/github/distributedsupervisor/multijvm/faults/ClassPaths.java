@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,14 +45,22 @@ final class ClassPaths {
     }
 
     static String withHazelcast(Path jar) {
-        return join(entries().map(each -> each.matches(".*/hazelcast-[0-9.]+\\.jar") ? jar.toString() : each));
+        return withHazelcast(jar, ofTheBuild());
+    }
+
+    /** Replaces the Hazelcast of one of the other class paths. */
+    static String withHazelcast(Path jar, String classPath) {
+        return join(Stream.of(classPath.split(File.pathSeparator))
+                .map(each -> each.matches(".*/hazelcast-[0-9.]+\\.jar") ? jar.toString() : each));
     }
 
     /** The core and the starter of the last release, and the libraries of that core. */
     static String withLastRelease() {
         assertThat(LAST_RELEASE).as("the jars that .ci/release builds").isDirectory();
         return join(Stream.concat(
-                Stream.of(LAST_RELEASE.toAbsolutePath() + File.separator + "*"),
+                Stream.of(Objects.requireNonNull(LAST_RELEASE.toFile().listFiles()))
+                        .map(File::getAbsolutePath)
+                        .sorted(),
                 entries().filter(each -> !each.matches(".*distributed-supervisor-(core|spring-boot-starter).*"))));
     }
 

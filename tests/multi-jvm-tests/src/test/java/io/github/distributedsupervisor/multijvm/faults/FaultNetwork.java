@@ -176,6 +176,18 @@ final class FaultNetwork implements AutoCloseable {
         apply();
     }
 
+    /** Drops all packets between a node and these others. The remaining nodes still reach both sides. */
+    void cutBetween(int node, List<Integer> others) throws IOException, InterruptedException {
+        for (int other : others) {
+            cut[node][other] = true;
+            cut[other][node] = true;
+        }
+        applyTo(node);
+        for (int other : others) {
+            applyTo(other);
+        }
+    }
+
     /** Drops all packets between these nodes and the database. */
     void cutOffDatabase(int... nodes) throws IOException, InterruptedException {
         for (int node : nodes) {
@@ -189,9 +201,13 @@ final class FaultNetwork implements AutoCloseable {
         run("ip netns exec " + namespace(node) + " iptables -w -A INPUT -p tcp --syn -j DROP");
     }
 
-    /** Takes the address of a node off the network for good. */
+    /** Takes the address of a node off the network. */
     void unplug(int node) throws IOException, InterruptedException {
         run("ip -n " + switchName + " link set port" + node + " down");
+    }
+
+    void plugIn(int node) throws IOException, InterruptedException {
+        run("ip -n " + switchName + " link set port" + node + " up");
     }
 
     /** Drops all packets of the open connections to the database, in both directions. New connections work. */
@@ -264,27 +280,31 @@ final class FaultNetwork implements AutoCloseable {
 
     private void apply() throws IOException, InterruptedException {
         for (int to = 0; to < size; to++) {
-            StringBuilder rules = new StringBuilder("*filter\n:INPUT ACCEPT [0:0]\n");
-            if (withoutDatabase[to]) {
-                rules.append("-A INPUT -s " + DATABASE_ADDRESS + " -j DROP\n");
-            }
-            for (int from = 0; from < size; from++) {
-                if (cut[from][to]) {
-                    rules.append("-A INPUT -s ").append(address(from)).append(" -j DROP\n");
-                }
-            }
-            if (loss > 0) {
-                rules.append("-A INPUT -i " + INTERFACE + " -m statistic --mode random --probability ")
-                        .append(loss)
-                        .append(" -j DROP\n");
-            }
-            run(
-                    "ip netns exec " + namespace(to) + " iptables-restore -w",
-                    rules.append("COMMIT\n").toString());
+            applyTo(to);
         }
         if (databaseNamespace != null) {
             run("ip netns exec " + databaseNamespace + " iptables-restore -w", rulesOfDatabase());
         }
+    }
+
+    private void applyTo(int to) throws IOException, InterruptedException {
+        StringBuilder rules = new StringBuilder("*filter\n:INPUT ACCEPT [0:0]\n");
+        if (withoutDatabase[to]) {
+            rules.append("-A INPUT -s " + DATABASE_ADDRESS + " -j DROP\n");
+        }
+        for (int from = 0; from < size; from++) {
+            if (cut[from][to]) {
+                rules.append("-A INPUT -s ").append(address(from)).append(" -j DROP\n");
+            }
+        }
+        if (loss > 0) {
+            rules.append("-A INPUT -i " + INTERFACE + " -m statistic --mode random --probability ")
+                    .append(loss)
+                    .append(" -j DROP\n");
+        }
+        run(
+                "ip netns exec " + namespace(to) + " iptables-restore -w",
+                rules.append("COMMIT\n").toString());
     }
 
     private String rulesOfDatabase() {

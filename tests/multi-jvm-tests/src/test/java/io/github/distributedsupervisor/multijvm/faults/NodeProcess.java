@@ -216,6 +216,10 @@ public final class NodeProcess {
         return name + "-" + process.pid();
     }
 
+    ProcessHandle handle() {
+        return process.toHandle();
+    }
+
     public boolean isAlive() {
         return process.isAlive();
     }

@@ -15,10 +15,16 @@ record Outcome(Work work, String series, String key, String address, long began,
     enum Work {
         PROBE,
         PLAIN,
+        /** An order, which has a request key. */
         ENTITY,
+        /** A call of a method with {@code @Once}. */
+        ONCE,
+        /** A call of an entity that the library must not repeat. */
+        PLAIN_CALL,
         HANGING,
         MESSAGE,
         LISTENER,
+        ORDERED_LISTENER,
         JOB
     }
 

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link ShopApplication} under load, with its network and database. It measures one scenario after another. */
 final class Shop implements AutoCloseable {
@@ -21,13 +22,17 @@ final class Shop implements AutoCloseable {
     private static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
     /** A scenario ends when all work has succeeded within this time, and none has failed. */
-    private static final Duration CALM = Duration.ofSeconds(4);
+    static final Duration CALM = Duration.ofSeconds(4);
+
+    /** Whether the replicas reach PostgreSQL through PgBouncer. */
+    static final boolean POOLED = Boolean.getBoolean("faults.pooler");
 
     final FaultNetwork network;
     final FaultDatabase database;
     final ShopReplicas replicas;
+    final Path directory;
 
-    private final Path directory;
+    private final @Nullable FaultPooler pooler;
     private FaultDatabase primary;
     private long began;
     private boolean settled;
@@ -39,7 +44,8 @@ final class Shop implements AutoCloseable {
         database.execute(ShopApplication.SCHEMA);
         directory = Files.createTempDirectory(Files.createDirectories(Path.of("target/faults")), "availability-")
                 .toAbsolutePath();
-        replicas = new ShopReplicas(network, database.url(), directory);
+        pooler = POOLED ? new FaultPooler() : null;
+        replicas = new ShopReplicas(network, POOLED ? FaultPooler.URL : database.url(), directory);
     }
 
     static Shop create() throws IOException, InterruptedException {
@@ -155,9 +161,9 @@ final class Shop implements AutoCloseable {
                         + " having count(distinct ordinal) <> count(*) or max(ordinal) <> count(*)"))
                 .as("carts whose states differ from their orders")
                 .isEmpty();
-        assertThat(Referee.read(directory, List.of()).overlaps())
-                .as("two instances at once")
-                .isEmpty();
+        assertThat(Referee.read(directory, replicas.pauses()).overlaps())
+                .as("two instances at once, except for work that a freeze has interrupted")
+                .allMatch(Referee.Overlap::afterPause);
     }
 
     private static List<String> keys(Outcomes outcomes, Work work) {
@@ -176,7 +182,8 @@ final class Shop implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (network;
-                database) {
+                database;
+                pooler) {
             replicas.close();
         }
     }

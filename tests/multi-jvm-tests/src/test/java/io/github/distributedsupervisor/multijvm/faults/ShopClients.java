@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ final class ShopClients {
 
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     enum Load {
         NONE,
@@ -40,7 +41,9 @@ final class ShopClients {
         /** Two plain requests and four orders a second, however many are waiting. */
         STEADY,
         /** Like {@link #STEADY}, and eight calls a second to one more cart. */
-        WITH_HANGING_CART
+        WITH_HANGING_CART,
+        /** Only the probes and the {@link CartCallers}. */
+        CALLERS
     }
 
     private record Purchase(String series, String key) {}
@@ -53,16 +56,17 @@ final class ShopClients {
     private final List<String> ready = new ArrayList<>();
     private final List<String> underWay = new ArrayList<>();
     private final List<Purchase> failed = new ArrayList<>();
+    private final CartCallers callers;
     private Load load = Load.NONE;
     private int ticks;
 
-    private ShopClients(PrintStream log) {
-        this.log = log;
+    private ShopClients(Path file) throws IOException {
+        log = new PrintStream(new FileOutputStream(file.toFile()), true, StandardCharsets.UTF_8);
+        callers = new CartCallers(http, new TallyLog(file.getParent(), "visits"), this::note);
     }
 
     public static void main(String[] arguments) throws IOException {
-        ShopClients clients =
-                new ShopClients(new PrintStream(new FileOutputStream(arguments[0]), true, StandardCharsets.UTF_8));
+        ShopClients clients = new ShopClients(Path.of(arguments[0]));
         new Thread(clients::run, "load").start();
         Answers.serve(line -> clients.answer(line.split(" ", -1)));
     }
@@ -71,6 +75,9 @@ final class ShopClients {
         switch (words[0]) {
             case "add" -> replicas.add(words[1]);
             case "remove" -> Stream.of(replicas, live, ready).forEach(each -> each.remove(words[1]));
+            case "admit" -> admit(words[1], ready);
+            case "callers" -> callers.configure(List.of(words[1].split(",")), Duration.parse(words[2]));
+            case "read" -> callers.readEachCartThrough(words[1]);
             case "load" -> load = Load.valueOf(words[1]);
             case "retry" -> {
                 for (int i = underWay.size(); i < CARTS.size() && !failed.isEmpty(); i++) {
@@ -82,8 +89,19 @@ final class ShopClients {
                 return "error: unknown command";
             }
         }
-        return "ready=" + ready.size() + " waiting=" + underWay.size() + " unconfirmed="
-                + (underWay.size() + failed.size());
+        directCallers();
+        int waiting = underWay.size() + callers.count();
+        return "ready=" + ready.size() + " waiting=" + waiting + " unconfirmed=" + (waiting + failed.size());
+    }
+
+    private void admit(String replica, List<String> passed) {
+        if (replicas.contains(replica) && !passed.contains(replica)) {
+            passed.add(replica);
+        }
+    }
+
+    private void directCallers() {
+        callers.callThrough(load == Load.CALLERS ? ready : List.of());
     }
 
     private void run() {
@@ -103,6 +121,10 @@ final class ShopClients {
                 probe(replica, "liveness", live);
                 probe(replica, "readiness", ready);
             }
+        }
+        if (load == Load.CALLERS) {
+            directCallers();
+            return;
         }
         if (ticks % 2 == 0 && !live.isEmpty()) {
             post(Work.PLAIN, Outcome.NONE, Outcome.NONE, live.get(ticks / 2 % live.size()), "/plain");
@@ -136,12 +158,14 @@ final class ShopClients {
         send(
                 series,
                 request(replica, path).timeout(REQUEST_TIMEOUT).POST(HttpRequest.BodyPublishers.noBody()),
-                status -> {
-                    log.println(new Outcome(work, series, key, replica, began, System.nanoTime(), status).line());
-                    if (work == Work.ENTITY && status != Outcome.OK) {
-                        failed.add(new Purchase(series, key));
-                    }
-                });
+                status -> note(new Outcome(work, series, key, replica, began, System.nanoTime(), status)));
+    }
+
+    private synchronized void note(Outcome outcome) {
+        log.println(outcome.line());
+        if (outcome.work() == Work.ENTITY && !outcome.succeeded()) {
+            failed.add(new Purchase(outcome.series(), outcome.key()));
+        }
     }
 
     private void probe(String replica, String group, List<String> passed) {
@@ -154,13 +178,13 @@ final class ShopClients {
             if (counts) {
                 log.println(
                         new Outcome(Work.PROBE, group, Outcome.NONE, replica, began, System.nanoTime(), status).line());
-            } else if (status == Outcome.OK && replicas.contains(replica)) {
-                passed.add(replica);
+            } else if (status == Outcome.OK) {
+                admit(replica, passed);
             }
         });
     }
 
-    private static HttpRequest.Builder request(String replica, String path) {
+    static HttpRequest.Builder request(String replica, String path) {
         return HttpRequest.newBuilder(URI.create("http://" + replica + ":8080" + path));
     }
 

@@ -6,8 +6,11 @@ import io.github.distributedsupervisor.multijvm.shop.Cart;
 import io.github.distributedsupervisor.multijvm.shop.Gates;
 import io.github.distributedsupervisor.multijvm.shop.ShopApplication;
 import io.github.distributedsupervisor.operations.NodeRole;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -20,11 +23,13 @@ final class ShopNode {
     private final DistributedSupervisor supervisor;
     private final HazelcastInstance hazelcast;
     private final Gates gates;
+    private final MeterRegistry meters;
 
     private ShopNode(ApplicationContext context) {
         supervisor = context.getBean(DistributedSupervisor.class);
         hazelcast = context.getBean(HazelcastInstance.class);
         gates = context.getBean(Gates.class);
+        meters = context.getBean(MeterRegistry.class);
     }
 
     public static void main(String[] arguments) {
@@ -51,6 +56,12 @@ final class ShopNode {
                                 .filter(name -> name.matches(words[1]))
                                 .count();
             case "add" -> "count=" + addToCarts(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+            case "starts" -> starts();
+            case "lease" -> longestLeasePause();
+            case "churn" -> {
+                HeapChurn.start(Integer.parseInt(words[1]));
+                yield "done";
+            }
             case "caught" -> "count=" + gates.caught(words[1]);
             case "close" -> {
                 gates.close(words[1]);
@@ -70,7 +81,22 @@ final class ShopNode {
         int hash = hazelcast.getCluster().getMembers().stream()
                 .mapToInt(member -> member.getUuid().hashCode())
                 .sum();
-        return role.kind() + "=1 listed=" + role.activeNodes().size() + " term=" + role.term() + " members=" + hash;
+        return role.kind() + "=1 listed=" + role.activeNodes().size() + " term=" + role.term() + " members=" + hash
+                + " size=" + hazelcast.getCluster().getMembers().size();
+    }
+
+    /** Counts the starts of children on this node, with a word such as {@code cart/failover=3} for each kind. */
+    private String starts() {
+        return meters.find("distributed.supervisor.child.starts").counters().stream()
+                .map(each -> each.getId().getTag("child.type") + "/"
+                        + each.getId().getTag("reason") + "=" + (long) each.count())
+                .collect(Collectors.joining(" "));
+    }
+
+    private String longestLeasePause() {
+        Gauge seconds =
+                meters.find("distributed.supervisor.lease.longest.pause").gauge();
+        return seconds == null ? "none" : "millis=" + Math.round(seconds.value() * 1000);
     }
 
     private int addToCarts(int from, int to) {

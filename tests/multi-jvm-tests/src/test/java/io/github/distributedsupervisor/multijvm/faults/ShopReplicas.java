@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.multijvm.faults;
 
+import io.github.distributedsupervisor.multijvm.faults.Referee.Pause;
 import io.github.distributedsupervisor.test.internal.witness.CompleteLines;
 import io.github.distributedsupervisor.test.internal.witness.WitnessLog;
 import java.io.IOException;
@@ -12,11 +13,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Runs {@link ShopNode}s like containers: each has a new address and new folders, and its address ends with it. */
 final class ShopReplicas implements AutoCloseable {
 
     static final int ADDRESSES = 16;
+
+    /** Whether all replicas are of the last release, for a comparison. */
+    static final boolean LAST_RELEASE = Boolean.getBoolean("faults.last-release");
 
     private static final int CLIENTS = 0;
     private static final List<String> SETTINGS =
@@ -29,7 +34,22 @@ final class ShopReplicas implements AutoCloseable {
     private final Path directory;
     private final Map<Integer, NodeProcess> running = new TreeMap<>();
     private final Map<String, Long> killedAt = new HashMap<>();
+    private final Map<String, Long> takenOutAt = new HashMap<>();
+    private final List<Absence> absences = new ArrayList<>();
+    private final Map<Integer, Long> frozenAt = new HashMap<>();
+    private final List<Pause> pauses = new ArrayList<>();
+    private final List<String> options = new ArrayList<>();
+    private String classPath = LAST_RELEASE ? ClassPaths.withLastRelease() : ClassPaths.ofTheBuild();
+    private Consumer<NodeProcess> onLaunch = node -> {};
+    private boolean separate;
     private int newest = CLIENTS;
+
+    /** A time in which a running replica got no new requests. */
+    private record Absence(String address, long from, long to) {
+        boolean meets(Outcome request) {
+            return request.address().equals(address) && request.ended() > from && request.began() < to;
+        }
+    }
 
     /** Launches only the {@link ShopClients}. */
     ShopReplicas(FaultNetwork network, String url, Path directory) throws IOException, InterruptedException {
@@ -37,7 +57,13 @@ final class ShopReplicas implements AutoCloseable {
         this.url = url;
         this.directory = directory;
         clients = launch(
-                CLIENTS, "clients", ShopClients.class, List.of(requestLog().toString()));
+                CLIENTS,
+                "clients",
+                List.of(
+                        "-cp",
+                        ClassPaths.ofTheBuild(),
+                        ShopClients.class.getName(),
+                        requestLog().toString()));
         clients.awaitReady();
     }
 
@@ -45,12 +71,42 @@ final class ShopReplicas implements AutoCloseable {
         return directory.resolve("requests.log");
     }
 
-    /** Reads the requests so far, without those that were under way on a replica when it was killed. */
-    List<Outcome> requests() throws IOException {
+    List<Outcome> allRequests() throws IOException {
         List<Outcome> all = new ArrayList<>();
         CompleteLines.read(requestLog(), line -> all.add(Outcome.ofLine(line)));
+        return all;
+    }
+
+    /** Reads the requests so far, without those that were under way on a replica when it was killed. */
+    List<Outcome> requests() throws IOException {
+        List<Outcome> all = allRequests();
         all.removeIf(each -> !each.succeeded() && each.ended() > killedAt.getOrDefault(each.address(), Long.MAX_VALUE));
         return all;
+    }
+
+    /** Gives the virtual machines of later replicas this option, which overrides the usual ones. */
+    void addOption(String option) {
+        options.add(option);
+    }
+
+    /** Gives later replicas this Hazelcast. */
+    void useHazelcast(Path jar) {
+        classPath = ClassPaths.withHazelcast(jar, classPath);
+    }
+
+    void onLaunch(Consumer<NodeProcess> action) {
+        onLaunch = action;
+    }
+
+    /** Lets later replicas reach no other replica. They get requests whatever their probe for readiness says. */
+    void separateNewOnes() {
+        separate = true;
+    }
+
+    /** Lets all replicas reach each other, also later ones. */
+    void heal() throws IOException, InterruptedException {
+        separate = false;
+        network.heal();
     }
 
     /** Lists the running replicas, the oldest first. */
@@ -67,19 +123,31 @@ final class ShopReplicas implements AutoCloseable {
         while (running.size() > count) {
             stop(indexes().get(0));
         }
-        List<NodeProcess> started = new ArrayList<>();
+        int before = newest;
         while (running.size() < count) {
-            started.add(start(++newest));
+            start(++newest);
         }
-        for (NodeProcess each : started) {
-            each.awaitReady();
+        for (int index = before + 1; index <= newest; index++) {
+            node(index).awaitReady();
+            if (separate) {
+                clients.ask("admit " + network.address(index));
+            }
         }
-        Shop.patiently("ready replicas").until(() -> clients.ask("status").getOrDefault("ready", 0L) == count);
+        awaitReady();
     }
 
-    private NodeProcess start(int index) throws IOException, InterruptedException {
-        String name = "replica-" + index;
-        List<String> arguments = new ArrayList<>(List.of(
+    /** Waits until each replica gets requests. */
+    void awaitReady() {
+        Shop.patiently("ready replicas").until(() -> clients.ask("status").getOrDefault("ready", 0L) == running.size());
+    }
+
+    private void start(int index) throws IOException, InterruptedException {
+        String name = nameOf(index);
+        List<String> arguments = new ArrayList<>(options);
+        arguments.addAll(List.of(
+                "-cp",
+                classPath,
+                ShopNode.class.getName(),
                 directory.resolve(name + WitnessLog.SUFFIX).toString(),
                 "--spring.datasource.url=" + url,
                 "--distributed-supervisor.node-name=" + name));
@@ -88,12 +156,15 @@ final class ShopReplicas implements AutoCloseable {
         if (tolerance != null) {
             arguments.add("--distributed-supervisor.cluster.outage-tolerance=" + tolerance);
         }
-        running.put(index, launch(index, name, ShopNode.class, arguments));
+        if (separate) {
+            network.cutBetween(index, indexes());
+        }
+        running.put(index, launch(index, name, arguments));
+        onLaunch.accept(node(index));
         clients.ask("add " + network.address(index));
-        return node(index);
     }
 
-    private NodeProcess launch(int index, String name, Class<?> main, List<String> arguments) throws IOException {
+    private NodeProcess launch(int index, String name, List<String> arguments) throws IOException {
         Path folder = Files.createDirectory(directory.resolve(name));
         List<String> command = new ArrayList<>(network.commandPrefix(index));
         command.addAll(List.of(
@@ -103,10 +174,7 @@ final class ShopReplicas implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + folder,
                 "-Duser.home=" + folder,
-                "-Djdk.httpclient.keepalive.timeout=10", // so that no request meets a connection that Tomcat closes
-                "-cp",
-                ClassPaths.ofTheBuild(),
-                main.getName()));
+                "-Djdk.httpclient.keepalive.timeout=10")); // so that no request meets a connection that Tomcat closes
         command.addAll(arguments);
         return NodeProcess.launch(name, command, directory);
     }
@@ -135,6 +203,54 @@ final class ShopReplicas implements AutoCloseable {
             running.remove(index);
         }
         return dead;
+    }
+
+    /** Kills only the process, and returns when it was dead. Its machine stays, and refuses new connections. */
+    long killProcess(int index) throws InterruptedException {
+        clients.ask("remove " + network.address(index));
+        killedAt.put(network.address(index), System.nanoTime());
+        node(index).kill();
+        running.remove(index);
+        return System.nanoTime();
+    }
+
+    /** Sends a replica no new requests, as a load balancer does that has noticed a fault. */
+    void takeOut(int index) throws InterruptedException {
+        takenOutAt.put(network.address(index), System.nanoTime());
+        clients.ask("remove " + network.address(index));
+    }
+
+    /** Sends a replica requests again as soon as it is ready. */
+    void putBack(int index) throws InterruptedException {
+        String address = network.address(index);
+        absences.add(new Absence(address, Objects.requireNonNull(takenOutAt.remove(address)), System.nanoTime()));
+        clients.ask("add " + address);
+    }
+
+    /** Whether a request was under way on a replica between {@link #takeOut} and {@link #putBack}. */
+    boolean metAnAbsence(Outcome request) {
+        return absences.stream().anyMatch(each -> each.meets(request));
+    }
+
+    void freeze(int index) throws IOException {
+        node(index).pause();
+        frozenAt.put(index, System.nanoTime());
+    }
+
+    /** Lets a frozen replica continue. It finds new reads of each cart, which it must not answer from old states. */
+    void thaw(int index) throws IOException, InterruptedException {
+        clients.ask("read " + network.address(index));
+        Thread.sleep(100); // until they have arrived
+        pauses.add(new Pause(nameOf(index), Objects.requireNonNull(frozenAt.remove(index)), System.nanoTime()));
+        node(index).resume();
+    }
+
+    List<Pause> pauses() {
+        return pauses;
+    }
+
+    static String nameOf(int index) {
+        return "replica-" + index;
     }
 
     List<Map<String, Long>> askAll(String command) throws InterruptedException {

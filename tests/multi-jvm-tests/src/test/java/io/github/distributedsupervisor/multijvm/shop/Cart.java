@@ -20,4 +20,16 @@ public interface Cart {
 
     /** Waits at the cart's gate, without a transaction. */
     void askProvider();
+
+    /** Counts a visit, and returns how many there were. In all these methods, the name of the call is only logged. */
+    int visit(String call);
+
+    int visitInTransaction(String call);
+
+    @Once
+    int visitOnce(String call);
+
+    int visits(String call);
+
+    int visitsInTransaction(String call);
 }

@@ -18,12 +18,12 @@ class CartChild extends EntityChild<CartChild.State> implements Cart {
     private final Gates gates;
     private final WitnessFile witness;
 
-    record State(int articles, int orders) {}
+    record State(int articles, int orders, int visits) {}
 
-    record OrderPlaced(String key) {}
+    record OrderPlaced(String cart, String key) {}
 
     CartChild(JdbcTemplate sql, ApplicationEventPublisher events, Gates gates, WitnessFile witness) {
-        super(new State(0, 0));
+        super(new State(0, 0, 0));
         this.sql = sql;
         this.events = events;
         this.gates = gates;
@@ -39,17 +39,17 @@ class CartChild extends EntityChild<CartChild.State> implements Cart {
     @Override
     public int add() {
         log(WitnessLog.Event.CALL);
-        setState(new State(state().articles() + 1, state().orders()));
+        setState(new State(state().articles() + 1, state().orders(), state().visits()));
         return state().articles();
     }
 
     @Override
     @Transactional
     public void checkOut(String key) {
-        log(WitnessLog.Event.CALL);
-        setState(new State(0, state().orders() + 1));
+        logCall(key);
+        setState(new State(0, state().orders() + 1, state().visits()));
         gates.pass(id(), () -> sql.update("insert into orders values (?, ?, ?)", key, id(), state().orders()));
-        events.publishEvent(new OrderPlaced(key));
+        events.publishEvent(new OrderPlaced(id(), key));
         messages().to(Stock.class, "tea").reserve(key);
     }
 
@@ -65,7 +65,45 @@ class CartChild extends EntityChild<CartChild.State> implements Cart {
         gates.pass(id(), () -> {});
     }
 
+    @Override
+    public int visit(String call) {
+        logCall(call);
+        setState(new State(state().articles(), state().orders(), state().visits() + 1));
+        return state().visits();
+    }
+
+    @Override
+    @Transactional
+    public int visitInTransaction(String call) {
+        return visit(call);
+    }
+
+    @Override
+    public int visitOnce(String call) {
+        return visit(call);
+    }
+
+    @Override
+    public int visits(String call) {
+        logCall(call);
+        return state().visits();
+    }
+
+    @Override
+    @Transactional
+    public int visitsInTransaction(String call) {
+        return visits(call);
+    }
+
+    private void logCall(String call) {
+        log(WitnessLog.Event.CALL, " " + call);
+    }
+
     private void log(WitnessLog.Event event) {
-        witness.write(System.nanoTime(), context().name(), context().incarnation(), event, state().orders(), "");
+        log(event, "");
+    }
+
+    private void log(WitnessLog.Event event, String detail) {
+        witness.write(System.nanoTime(), context().name(), context().incarnation(), event, state().orders(), detail);
     }
 }

@@ -4,11 +4,14 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /** Has only entities, a durable listener and a job. */
-@SpringBootApplication(proxyBeanMethods = false)
+// The test kit needs the core of its own build, and this application also runs with that of the last release.
+@SpringBootApplication(proxyBeanMethods = false, excludeName = "io.github.distributedsupervisor.test.RealSupervisors")
 @EnableScheduling
 public class ShopApplication {
 
     public static final String LISTENER = "confirmation";
+    public static final String ORDERED_LISTENER = "shipping";
+    public static final String WITH_ORDERED_LISTENER = "shop.ordered-listener";
     public static final String JOB = "invoices";
     public static final String STOCK = "stock";
 

@@ -37,6 +37,11 @@ class ShopController {
         }
     }
 
+    @PostMapping("/carts/{id}/visits/{visit}/{call}")
+    String visit(@PathVariable("id") String id, @PathVariable("visit") Visit visit, @PathVariable("call") String call) {
+        return Integer.toString(visit.call(supervisor.entity(Cart.class, id), call));
+    }
+
     @PostMapping("/carts/{id}/provider")
     void askProvider(@PathVariable("id") String id) {
         supervisor.entity(Cart.class, id).askProvider();
