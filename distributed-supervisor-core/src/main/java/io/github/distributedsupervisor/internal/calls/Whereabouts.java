@@ -26,6 +26,11 @@ interface Whereabouts {
         return null;
     }
 
+    /** The stored name of the object that a tenant has registered under this one; null for none. Runs user code. */
+    default @Nullable String registeredName(String name, String tenant) {
+        return null;
+    }
+
     /** Counts a message that the application itself sends. */
     default void countTraffic() {}
 

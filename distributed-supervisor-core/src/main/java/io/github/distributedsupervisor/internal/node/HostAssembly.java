@@ -34,7 +34,8 @@ record HostAssembly(
         CallRules calls,
         @Nullable Observing observing,
         SharedSpace space,
-        ProcessServices ofListeners) {
+        ProcessServices ofListeners,
+        ProcessServices withoutLease) {
 
     static HostAssembly of(Foundation base, ClusterAssembly cluster) {
         NodePlan plan = base.plan();
@@ -82,7 +83,7 @@ record HostAssembly(
                 threads,
                 base.time(),
                 settings));
-        return new HostAssembly(host, streams, calls, observing, space, ofListeners);
+        return new HostAssembly(host, streams, calls, observing, space, ofListeners, usual.withPermit(() -> true));
     }
 
     private static BiFunction<ChildRecord, Mailbox, RunningChild> processes(
