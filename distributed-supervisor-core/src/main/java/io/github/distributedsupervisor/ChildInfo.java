@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the child's name
  * @param type its type
  * @param status what it is doing
- * @param node the node it runs on, or null when it runs on none at the moment
+ * @param node the node it runs on, or null when it runs on none at the moment, or is an entity that a standby outside this
+ *     cluster runs
  * @param incarnation the current incarnation
  * @param restarts how often it was restarted after a crash, on any node
  * @param restart its restart policy

@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node does in a cluster whose database lists the nodes that may run children.
+ * What a node does in a cluster whose database lists the nodes that may run workers, jobs and listeners. Entities do not depend
+ * on the role: each node that reaches the database can run them.
  *
  * @param kind whether it runs children
  * @param since when it got this kind of role
@@ -31,11 +32,11 @@ public record NodeRole(
     public enum Kind {
         /** The node is listed, and it runs and starts children. */
         ACTIVE,
-        /** The node is listed and runs its children, but starts no others yet, usually because a node was lost. */
+        /** The node is listed and runs its children, but not yet all of a lost node, which may still run them. */
         WAITING,
-        /** The node is listed, but has stopped its children, because neither the database nor all others confirm it. */
+        /** The node is listed, but has stopped all children except entities, because neither the database nor all others confirm it. */
         CUT_OFF,
-        /** The node is not listed. It runs no children, and calls on it fail. */
+        /** The node is not listed. It runs only the entities that it calls. Calls to other children, and operations, fail. */
         STANDBY
     }
 

@@ -34,6 +34,7 @@ public final class LeaseKeeper {
     private final GracePeriod gracePeriod;
     private final Children children;
     private final Timer thread;
+    private final String exceptEntities;
     private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();
     private final Object lock = new Object();
     /** Guarded by the lock. */
@@ -83,6 +84,7 @@ public final class LeaseKeeper {
         this.periodMillis = Math.max(1, lease.length().toMillis() / ROUNDS_PER_LEASE);
         this.children = children;
         this.thread = thread;
+        this.exceptEntities = context.guard().shortLeases().exist() ? ". Its entities need only the database" : "";
         this.policy = context.guard().policy(new LeasePolicy.Parts(context, this, thread, children));
         // other nodes start the children after the margin, so they must stop before
         this.gracePeriod = new GracePeriod(Authority.marginOf(lease.length()).toMillis() / 2);
@@ -320,13 +322,14 @@ public final class LeaseKeeper {
     private void beginGracePeriod() {
         if (!lease.holds() && gracePeriod.begin(time.millis()) && gracePeriod.everHeld()) {
             LOG.warn(
-                    "this node has lost its lease: its children handle no messages until other nodes confirm it again");
+                    "this node has lost its lease: its children handle no messages until other nodes confirm it again{}",
+                    exceptEntities);
         }
     }
 
     private void stopChildren(String why) {
         if (shouldStopChildren()) {
-            LOG.warn("this node stops its children: {}", why);
+            LOG.warn("this node stops its children: {}{}", why, lease.memberRuns() ? exceptEntities : "");
             children.stop();
         }
     }

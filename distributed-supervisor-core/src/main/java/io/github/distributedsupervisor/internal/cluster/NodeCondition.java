@@ -6,7 +6,8 @@ package io.github.distributedsupervisor.internal.cluster;
  * @param memberEnded whether its Hazelcast member has ended, which is for good
  * @param hasEntitiesOrWorkers false if all its types are jobs and listeners
  * @param lacksMajority whether it has no database, and too few nodes confirm it
- * @param missesActiveNodes whether the database lists other nodes that run, and none of them is in its cluster
+ * @param missesActiveNodes whether it needs an active node for some calls, and the database lists other nodes that run, but
+ *     none of them is in its cluster. A standby runs entities by itself, except beside nodes of 0.7.0
  * @param otherMembers how many other members its cluster has, without clients
  */
 public record NodeCondition(
@@ -21,5 +22,8 @@ public record NodeCondition(
 
         /** Does not block, and asks neither the database nor another node. */
         NodeCondition condition();
+
+        /** See {@link ShortLeases#longestPauseMillis}. */
+        long longestPauseMillis();
     }
 }

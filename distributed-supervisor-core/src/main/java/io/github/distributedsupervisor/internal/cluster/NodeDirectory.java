@@ -9,6 +9,8 @@ import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.placement.decisions.PartitionOwnerPlacement;
+import io.github.distributedsupervisor.internal.records.ChildRecord;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
 import io.github.distributedsupervisor.internal.transport.Announcement;
@@ -152,6 +154,12 @@ public class NodeDirectory {
     /** See {@link Authority#databaseFails}. */
     public boolean databaseFails() {
         return guard.databaseFails();
+    }
+
+    /** Whether a process that renews its short lease holds this entity. It need not be a member, as a standby is not. */
+    public boolean hasLivingHolder(ChildRecord record) {
+        String lease = LeasePromise.holdsAlone(record) ? LeasePromise.leaseOf(record) : null;
+        return lease != null && guard.shortLeases().holderOf(lease).lives();
     }
 
     /** Notes whether the application of this node is stopped or paused. */

@@ -45,7 +45,10 @@ public record ChildDescriptions(NodeDirectory directory, long sweepMillis) {
                 record,
                 isDueWithoutNode(record)
                         ? ChildStatus.WAITING
-                        : statusOf(record, host != null && node == null, directory::view),
+                        : statusOf(
+                                record,
+                                host != null && node == null && !directory.hasLivingHolder(record),
+                                directory::view),
                 node);
     }
 

@@ -105,6 +105,11 @@ final class DefaultOperations
     }
 
     @Override
+    public long longestPauseMillis() {
+        return parts.context().leases().shortLeases().longestPauseMillis();
+    }
+
+    @Override
     public MessageOperations messages() {
         MessageSender.Parts messages = parts.messages();
         return messages == null ? NoMessages.INSTANCE : new DefaultMessages(messages);

@@ -119,7 +119,10 @@ final class Pass {
                         names,
                         coordinated,
                         record -> !view.alive(record.host()),
-                        record -> ChildDescriptions.statusOf(record, record.host() != null, () -> view));
+                        record -> ChildDescriptions.statusOf(
+                                record,
+                                record.host() != null && !context.directory().hasLivingHolder(record),
+                                () -> view));
         parts.auditor().see(slice.partitions(), ownPartitions(), coordinated, view);
         return coordinated.stream().anyMatch(record -> record.underSuspicion() && !view.alive(record.host()));
     }

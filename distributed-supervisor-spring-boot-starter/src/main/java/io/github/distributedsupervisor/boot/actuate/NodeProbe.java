@@ -25,6 +25,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
  *   <caption>A node with entities or workers</caption>
  *   <tr><th>The node is <th>Ready
  *   <tr><td>listed as active, also while the database is down <td>yes, so an outage leaves nodes in service
+ *   <tr><td>a standby without workers <td>yes, because it runs the entities that it calls. Beside nodes of 0.7.0, the next
+ *       rows apply
  *   <tr><td>a standby that should be able to join a running active node, for example behind a closed port <td>no
  *   <tr><td>a standby whose active nodes have died, or that cannot reach the database <td>yes, because it knows of no
  *       node that could answer

@@ -31,7 +31,8 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
             new Status("STORE_BEHIND", "Children go on, but the store does not have their last changes");
 
     /** A standby is ready, or an update to another version of Hazelcast would never begin. */
-    static final Status STANDBY = new Status("STANDBY", "This node runs no children until it takes over");
+    static final Status STANDBY =
+            new Status("STANDBY", "This node runs only the entities that it calls, until it takes over");
 
     /** The detail that exists only where the database decides which nodes run children. */
     static final String ROLE = "role";
@@ -130,7 +131,7 @@ final class SupervisorHealthIndicator extends AbstractHealthIndicator {
                 "Whether this node gives its children away; then it is out of service.",
                 (report, audit) -> report.leaving()),
         LEASE(
-                "Whether enough other nodes confirm this one; else it runs no children and, unless it is a standby, is out of service.",
+                "Whether enough other nodes confirm this one; else it runs no workers, jobs or listeners and, unless it is a standby, is out of service.",
                 (report, audit) -> report.lease().held()),
         NEEDED(
                 "How many nodes must be together for children to run, this one included.",

@@ -49,6 +49,11 @@ enum SupervisorMeter {
             Kind.GAUGE,
             "1 for the role that this node has, 0 for the others. Only in the database set-up.",
             "role"),
+    LEASE_LONGEST_PAUSE(
+            "lease.longest.pause",
+            Kind.GAUGE,
+            "Seconds of the longest time between two renewals of this node's short lease, since its start. It is about 0.25 on a"
+                    + " healthy node. From 1.4, other nodes take its entities. Only in the database set-up."),
     CHILD_STARTS(
             "child.starts",
             Kind.COUNTER,

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DistributedSupervisorBuilder;
 import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.internal.setup.member.OwnMember;
+import io.github.distributedsupervisor.internal.cluster.NodeCondition;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.NodeReport;
@@ -95,6 +96,10 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
             for (NodeRole.Kind kind : NodeRole.Kind.values()) {
                 String role = kind.name().toLowerCase(Locale.ROOT);
                 SupervisorMeter.ROLE.gauge(registry, supervisor, each -> has(each, kind) ? 1 : 0, name, role);
+            }
+            if (supervisor.operations() instanceof NodeCondition.Source node) {
+                SupervisorMeter.LEASE_LONGEST_PAUSE.gauge(
+                        registry, node, each -> each.longestPauseMillis() / 1_000.0, name);
             }
         }
         bindMessages(supervisor, recent, registry);

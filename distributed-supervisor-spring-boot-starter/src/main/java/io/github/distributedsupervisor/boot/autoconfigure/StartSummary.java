@@ -66,7 +66,8 @@ record StartSummary(List<String> guarantees, List<String> risks) {
                     case H2_IN_MEMORY ->
                         "Each child runs once in this process, and keeps its saved state until the process ends.";
                     case H2, MYSQL, POSTGRESQL ->
-                        "Each child runs on at most one node, unless it has fastFailover, and a @Durable one loses no answered call.";
+                        "Each entity commits on one node at a time, and another replica takes it if that node fails. Each other child"
+                                + " runs on at most one node, unless it has fastFailover. A @Durable one loses no answered call.";
                 });
         guarantees.add(
                 "Calls with @Once and durable messages take effect once, and transactional children commit with their SQL.");

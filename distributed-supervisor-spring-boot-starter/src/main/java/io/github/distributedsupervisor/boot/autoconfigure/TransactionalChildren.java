@@ -22,7 +22,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Refuses at the start what is declared transactional but could not be atomic, and fast failover without rows. */
+/** Refuses at the start what is declared transactional but could not be atomic, and a worker with fast failover without rows. */
 final class TransactionalChildren {
 
     private static final String NEEDS_ROW = ", so its row in the application's database must own it.";
@@ -106,7 +106,8 @@ final class TransactionalChildren {
 
     private static void refuseInMemory(ConfigurableListableBeanFactory beanFactory, SetUp setUp) {
         for (ChildTypes.Entry entry : ChildTypes.find(beanFactory).byType().values()) {
-            if (ChildClass.of(entry.childClass()).fastFailover()) {
+            ChildClass type = ChildClass.of(entry.childClass());
+            if (type.fastFailover() && !type.entity()) {
                 throw refusal(entry.childClass().getName() + " has fastFailover" + NEEDS_ROW, setUp);
             }
         }

@@ -9,7 +9,7 @@ const LATELY = 10_000;
 const NEEDED = { work: ['listeners', 'jobs'], messages: ['durable messages'], stuck: ['busy methods'] };
 const ROLES = {
   WAITING: ['warn', 'busy', 'This node waits before it starts children'],
-  CUT_OFF: ['bad', 'ill', 'This node has stopped its children'],
+  CUT_OFF: ['bad', 'ill', 'This node has stopped its workers, jobs and listeners'],
   STANDBY: ['warn', 'waits', 'This node is a standby'],
 };
 const KINDS = { ENTITY: ['entity', 'entities'], LISTENER: ['listener', 'listeners'], JOB: ['job', 'jobs'], WORKER: ['worker', 'workers'] };

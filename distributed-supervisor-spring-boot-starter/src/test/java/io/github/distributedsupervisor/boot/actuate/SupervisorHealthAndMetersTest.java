@@ -174,6 +174,7 @@ class SupervisorHealthAndMetersTest {
     void metersMatchReferencePage() {
         Set<String> described = Arrays.stream(SupervisorMeter.values())
                 .filter(meter -> meter != SupervisorMeter.ROLE) // exists only in the database mode
+                .filter(meter -> meter != SupervisorMeter.LEASE_LONGEST_PAUSE) // likewise
                 .filter(meter -> meter != SupervisorMeter.CERTIFICATE_REMAINING) // exists only with TLS
                 .map(meter -> meter.meterName() + " " + tags(meter) + " " + meter.description())
                 .collect(Collectors.toSet());

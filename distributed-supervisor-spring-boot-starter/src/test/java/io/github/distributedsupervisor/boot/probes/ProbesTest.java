@@ -7,15 +7,19 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.DefaultOutOfMemoryHandler;
 import com.hazelcast.jet.impl.util.Util;
+import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
+import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
 import io.github.distributedsupervisor.boot.probes.jobs.WithoutEntity;
 import io.github.distributedsupervisor.boot.probes.workers.WithWorker;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;
+import io.github.distributedsupervisor.internal.cluster.database.GroupSetup;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.operations.NodeRole;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -42,6 +46,7 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -76,6 +81,14 @@ class ProbesTest {
         @EventListener
         void on(AvailabilityChangeEvent<?> event) {
             heard.add(event.getState());
+        }
+    }
+
+    @EnableAutoConfiguration
+    static class WithWorker {
+        @Bean
+        DistributedSupervisorCustomizer worker() {
+            return builder -> builder.childType("worker", arguments -> new Child() {});
         }
     }
 
@@ -122,20 +135,24 @@ class ProbesTest {
         return node.getBean(DistributedSupervisor.class).operations().role().orElseThrow();
     }
 
+    /** Lists a node of 0.7.0, beside which a standby runs no entities. */
+    private void listAnotherNode(ApplicationContext node) {
+        listAnotherNode(node, "0123456789abcdef@" + role(node).address());
+    }
+
     /** Writes what an active node would write that has the same address on another machine, and that nobody can reach. */
     @SuppressWarnings("FutureReturnValueIgnored") // a failure shows in the probe
-    private void listAnotherNode(ApplicationContext node) {
+    private void listAnotherNode(ApplicationContext node, String other) {
         JdbcTemplate sql = node.getBean(JdbcTemplate.class);
         sql.update("INSERT INTO supervisor_member (cluster_name, process_id, hazelcast_name, address, seen_at)"
                 + " SELECT cluster_name, 'other/11', hazelcast_name, address, seen_at FROM supervisor_member"
                 + " WHERE hazelcast_name = '"
                 + node.getBean(HazelcastInstance.class).getConfig().getClusterName() + "'");
-        sql.update(
-                "UPDATE supervisor_group SET nodes = ?, term = term + 1",
-                Group.MARK + "0123456789abcdef@" + role(node).address());
+        String ofList = " WHERE cluster_name = '" + id + "'"; // the other rows are short leases
+        sql.update("UPDATE supervisor_group SET nodes = ?, term = term + 1" + ofList, Group.MARK + other);
         Runnable renew = () -> {
             sql.update("UPDATE supervisor_member SET seen_at = CURRENT_TIMESTAMP WHERE process_id = 'other/11'");
-            sql.update("UPDATE supervisor_group SET beat = beat + 1");
+            sql.update("UPDATE supervisor_group SET beat = beat + 1" + ofList);
         };
         otherNode.scheduleWithFixedDelay(renew, 0, 200, TimeUnit.MILLISECONDS);
         await().until(() -> role(node).kind() == NodeRole.Kind.STANDBY);
@@ -154,7 +171,33 @@ class ProbesTest {
     }
 
     @Test
-    void standbyIsNotReadyAndNodeWithoutItsMemberIsNotLive() throws Exception {
+    void standbyThatRunsItsEntitiesIsReadyAndSaysSo() {
+        ConfigurableApplicationContext node = start(WithEntity.class);
+
+        listAnotherNode(node, GroupSetup.newId(role(node).address()));
+
+        await().during(Duration.ofSeconds(3)).until(() -> isReady(node));
+        node.getBean(DistributedSupervisor.class).entity(Counter.class, "a").touch();
+        assertThat(role(node).reason()).contains("is a standby", "it can run entities");
+        assertThat(node.getBean(MeterRegistry.class)
+                        .get("distributed.supervisor.lease.longest.pause")
+                        .gauge()
+                        .value())
+                .isBetween(0.2, 60.0);
+    }
+
+    @Tag("slow")
+    @Test
+    void standbyWithWorkersIsNotReady() {
+        ConfigurableApplicationContext node = start(WithWorker.class);
+
+        listAnotherNode(node, GroupSetup.newId(role(node).address()));
+
+        await().until(() -> role(node).reason().contains("it can run entities") && !isReady(node));
+    }
+
+    @Test
+    void standbyBesideAnOldNodeIsNotReadyAndNodeWithoutItsMemberIsNotLive() throws Exception {
         ConfigurableApplicationContext node =
                 start(WithEntity.class, WEB, "management.endpoint.health.group.named.include=supervisorReadiness");
         HazelcastInstance member = node.getBean(HazelcastInstance.class);

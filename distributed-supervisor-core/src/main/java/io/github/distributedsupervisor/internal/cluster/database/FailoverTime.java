@@ -23,7 +23,10 @@ public final class FailoverTime {
         return Duration.ofMillis(toleranceMillis / LEASES).compareTo(lease) < 0;
     }
 
-    /** The slowest case is a silent machine: the others notice it after the heartbeat timeout, and then wait for its lease. */
+    /**
+     * The slowest case is a silent machine: the others notice it after the heartbeat timeout, and then wait for its lease. An entity
+     * moves much sooner, but a call that was under way waits for that long, and so does a client.
+     */
     public static Duration callTimeout(Duration heartbeatTimeout, Duration lease) {
         return capped(
                 capped(heartbeatTimeout).plus(capped(lease).multipliedBy(2)).plus(START));

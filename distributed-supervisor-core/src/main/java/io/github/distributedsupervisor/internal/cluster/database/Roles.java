@@ -136,7 +136,7 @@ final class Roles {
             return standby(self);
         }
         if (guard.lease().isOver()) {
-            return role(NodeRole.Kind.CUT_OFF, self, null, "runs no children now: " + whyCutOff());
+            return role(NodeRole.Kind.CUT_OFF, self, null, "runs no workers, jobs or listeners now: " + whyCutOff());
         }
         String problem = guard.trust.problem();
         if (problem != null) {
@@ -155,8 +155,8 @@ final class Roles {
                     NodeRole.Kind.WAITING,
                     self,
                     longWait,
-                    "starts sleeping and new children, and in " + seconds(wait)
-                            + " also those that a lost node was running, when they have certainly stopped" + later);
+                    "starts entities and sleeping and new children, and in " + seconds(wait)
+                            + " also others that a lost node was running, when they have certainly stopped" + later);
         }
         return role(
                 NodeRole.Kind.ACTIVE,
@@ -224,7 +224,13 @@ final class Roles {
     }
 
     private NodeRole standby(Standing self, @Nullable Long remaining, String why) {
-        return role(NodeRole.Kind.STANDBY, self, remaining, "is a standby: " + why);
+        boolean servesEntities = self.takesChildren() && guard.leases.holds();
+        return role(
+                NodeRole.Kind.STANDBY,
+                self,
+                remaining,
+                "is a standby: " + why
+                        + (servesEntities ? ". Until then, it can run entities, but no other children" : ""));
     }
 
     private NodeRole role(NodeRole.Kind kind, Standing self, @Nullable Long remaining, String what) {

@@ -21,6 +21,10 @@ public record LeaseHolder(State state, @Nullable String member, long diedAt) {
         ENDED
     }
 
+    public boolean lives() {
+        return state != State.UNCERTAIN && state != State.ENDED;
+    }
+
     public static LeaseHolder that(State state) {
         return new LeaseHolder(state, null, 0);
     }
