@@ -163,13 +163,15 @@ final class ShortLeaseKeeper {
         }
         String over = former;
         if (over != null) {
-            former = null; // otherwise it ends like that of a dead process
             call(
                     () -> {
                         store.withdraw(over);
                         return true;
                     },
-                    deleted -> step());
+                    deleted -> {
+                        former = null; // only now, so that nobody waits for its end after an outage
+                        step();
+                    });
         } else if (ends) {
             withdrawn.complete(true);
         } else {
