@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.bridge.RequestThreads;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.turn.hosting.PlainCodec;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A network in which the test sends the replies and decides where the children are. */
 final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
@@ -31,6 +33,9 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
     final Set<String> here = new HashSet<>();
     boolean databaseFails;
     final Set<String> silent = new HashSet<>();
+    /** With any of these, short leases may hold the children. */
+    final Map<String, ShortLeases.Line> lines = new HashMap<>();
+
     /** What the senders got, by the texts of their messages. */
     final Map<String, Object> outcomes = new LinkedHashMap<>();
 
@@ -107,6 +112,16 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
                 .toList();
         sent.clear();
         return all;
+    }
+
+    @Override
+    public boolean mayBeLeased(String name) {
+        return !lines.isEmpty();
+    }
+
+    @Override
+    public ShortLeases.@Nullable Line lineTo(String node) {
+        return lines.get(node);
     }
 
     @Override

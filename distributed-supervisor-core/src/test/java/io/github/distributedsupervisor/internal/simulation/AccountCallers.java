@@ -40,8 +40,12 @@ final class AccountCallers {
     private static final long DISTANT = 11_000;
 
     private static final ChildTypes TYPES = new ChildTypes(
-            Map.of(),
+            SimulatedNode.FACTORIES,
             Map.of(
+                    CounterProcess.TYPE,
+                    ChildSpec.of(CounterProcess.TYPE)
+                            .shutdown(Shutdown.infinity())
+                            .passivateAfter(Duration.ofSeconds(3)),
                     SimulatedClients.ENTITY_TYPE,
                     ChildSpec.of(SimulatedClients.ENTITY_TYPE)
                             .shutdown(Shutdown.infinity())

@@ -3,15 +3,10 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.support.SizeLimits;
-import io.github.distributedsupervisor.internal.turn.hosting.InstanceMaker;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessOwner;
-import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
 import io.github.distributedsupervisor.internal.turn.mailbox.Mailbox;
-import io.github.distributedsupervisor.internal.turn.process.SteppedInstance;
 import io.github.distributedsupervisor.internal.turn.rules.InstanceEnd;
 import io.github.distributedsupervisor.internal.turn.state.Receipts;
 import java.util.Set;
@@ -19,35 +14,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An instance of the {@link Account}. Its timing and its life cycle are simulated, but its turns are the real ones. */
-final class AccountProcess extends SimulatedProcess implements InstanceMaker {
+/** An instance of the {@link Account}. */
+final class AccountProcess extends TurnProcess {
 
     static final CallRules RULES = rules();
 
-    private final Simulation simulation;
-    private final SteppedInstance instance;
     private Account account;
     private @Nullable Throwable failureOfStart;
     private boolean inMethod;
 
     AccountProcess(ChildRecord record, Mailbox mailbox, SimulatedNode node, Simulation simulation) {
-        super(record, node, simulation);
-        this.simulation = simulation;
-        ProcessServices services = new ProcessServices(
-                task -> {},
-                node.threads().timer(),
-                Account.CODEC,
-                SizeLimits.NONE,
-                node.time(),
-                () -> null,
-                () -> new SupervisorNode(node.id(), node.process(), "", true, false, null),
-                name -> null,
-                error -> {},
-                node.process(),
-                null,
-                this::mayRun,
-                RULES);
-        this.instance = new SteppedInstance(this, mailbox, services, this, rest -> node.after(0, rest));
+        super(record, mailbox, node, simulation);
     }
 
     private static CallRules rules() {
@@ -58,9 +35,6 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     public Child make() {
         return account;
     }
-
-    @Override
-    public void dispose(Child child) {}
 
     @Override
     void begins(byte @Nullable [] state, ProcessOwner owner) {
@@ -76,11 +50,6 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     @Nullable
     Throwable failureOfStart() {
         return failureOfStart;
-    }
-
-    @Override
-    boolean getsMessages() {
-        return true;
     }
 
     @Override
@@ -130,32 +99,12 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
         return inMethod;
     }
 
-    private void takeNow(Runnable turn) {
-        turn.run();
-        StopReason end = instance.ownEnd();
-        if (end == StopReason.CRASHED && !simulation.uses(Mitigation.CRASH_TAKES_BACK)) {
-            instance.commit();
-        }
-        if (end != null) {
-            endByItself(end, instance.failure());
-        } else {
-            boolean slow = !simulation.calm() && simulation.chance(2);
-            busyFor(slow ? simulation.between(100, 2_500) : simulation.between(0, 2));
-            node().after(0, this::handle);
-        }
-    }
-
-    @Override
-    void beforeOwnEnd(Runnable then) {
-        instance.end(then);
-    }
-
     @Override
     void beforeStop(StopReason reason, boolean capture, Consumer<byte @Nullable []> then) {
         if (reason == StopReason.PASSIVATED) {
             account.lastTurn().sleeps();
         }
-        instance.stop(reason, capture, then);
+        super.beforeStop(reason, capture, then);
     }
 
     @Override
@@ -163,16 +112,6 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
         if (account != null && !isToldToStop()) {
             instance.mergeState(other, common);
         }
-    }
-
-    @Override
-    public void giveUpCheckpoint() {
-        instance.giveUpSaves();
-    }
-
-    @Override
-    public boolean isDurable() {
-        return simulation.uses(Mitigation.DURABLE_FOLLOWS_ROW);
     }
 
     @Override
@@ -188,15 +127,5 @@ final class AccountProcess extends SimulatedProcess implements InstanceMaker {
     @Override
     public boolean hasTimers() {
         return instance.hasDurableMessages();
-    }
-
-    @Override
-    public boolean isSaving() {
-        return instance.isSaving();
-    }
-
-    @Override
-    public boolean hasCrashed() {
-        return instance.failure() != null;
     }
 }

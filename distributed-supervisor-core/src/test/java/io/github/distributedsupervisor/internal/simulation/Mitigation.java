@@ -90,6 +90,19 @@ public enum Mitigation {
     REMAINDER_PASSED_ON(Mode.ROWS, null, "a change passes on what is left of that wait"),
     EARLY_IF_PROMISED(Mode.ROWS, null, "only a child whose record has a promise is taken before the long one"),
     HOLD_OF_HOST(Mode.ROWS, null, "such a take waits for the lease of the host, which a later list may not have"),
+    SHORT_LEASE_CHECK(Mode.ROWS, null, "the short lease is checked before each turn and start"),
+    END_AFTER_LEASE(Mode.ROWS, null, "a short lease is deleted only when it has stood still for longer than it lasts"),
+    END_AS_SEEN(Mode.ROWS, null, "a short lease is deleted only if it has not been renewed since it was read"),
+    RENEWAL_NEVER_INSERTS(Mode.ROWS, null, "a renewal does not bring back a short lease that was deleted"),
+    RESTORE_ENDS_LEASE(Mode.ROWS, null, "a process gives up its short lease when the database has gone back"),
+    LISTENER_STOPS(Mode.ROWS, null, "a listener stops when its short lease is not renewed"),
+    LISTENER_WAIT(Mode.ROWS, null, "the successor of a listener waits for that stop"),
+    WISHES(Mode.ROWS, null, "a holder releases an entity that another process wishes for"),
+    PLAIN_CALL_WAITS(Mode.ROWS, null, "a plain call waits for the host that it was sent to"),
+    MEANT_FOR_CLAIM(Mode.ROWS, null, "a call that was sent to an earlier claim is returned"),
+    BESIDE_NEW_NODES(Mode.ROWS, null, "a standby has no short lease beside a node of 0.7.0"),
+    WAIT_FOR_STANDBYS(Mode.ROWS, null, "a node of 0.7.0 waits until the entities of standbys have stopped"),
+    MISSED_TERM(Mode.ROWS, null, "a standby gives up a short lease that has lapsed while the list has changed"),
     COMMIT_OWNS_ROW(Mode.ROWS, null, "a transaction commits only if the row is as its host has confirmed it last"),
     UNKNOWN_ENDS_WRITES(Mode.ROWS, null, "after an unknown commit, the host writes nothing more"),
     SAVE_FOLLOWS_ROW(Mode.ROWS, null, "the save of a transactional child replaces no older row"),
@@ -103,7 +116,7 @@ public enum Mitigation {
     /**
      * A seed that fails without this rule; {@code .ci/seeds} searches new ones. Null when such seeds are rare: most of
      * these rules have a script in {@link ScriptedFaultsTest}, {@link MajorityRulesTest},
-     * {@link RowRulesTest}, {@link ToleranceRulesTest} or {@link TurnRulesTest}.
+     * {@link RowRulesTest}, {@link ToleranceRulesTest}, {@link ShortLeaseRulesTest} or {@link TurnRulesTest}.
      */
     final @Nullable Integer seed;
 

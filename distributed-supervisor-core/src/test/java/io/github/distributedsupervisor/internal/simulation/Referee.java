@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.placement.decisions.FailedStarts;
 import io.github.distributedsupervisor.internal.placement.decisions.Placement;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.LeasePromise;
+import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.Phase;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -144,9 +146,7 @@ final class Referee {
     void handles(SimulatedProcess process) {
         check(!process.node().over(), () -> "runs without its Hazelcast member: " + process);
         checkAlone(process, alive.get(process.name()));
-        if (process.isReplacedEarly()) {
-            return;
-        }
+
         long highest = written.getOrDefault(process.name(), 0L);
         SimulatedProcess before = lastWriter.put(process.name(), process);
         written.put(process.name(), process.incarnation());
@@ -183,13 +183,13 @@ final class Referee {
     }
 
     private void checkAlone(SimulatedProcess process, List<SimulatedProcess> others) {
+        check(!process.hasLostLease(), () -> "a turn begins under a lease that has ended: " + process);
         for (SimulatedProcess other : others) {
             check(
                     other == process
                             || !other.mayAct()
                             || other.isBetweenRuns()
-                            || other.isReplacedEarly()
-                            || process.isReplacedEarly(),
+                            || (other.hasLostLease() && !other.isListener()),
                     () -> "two instances run: " + other + " and " + process);
         }
     }
@@ -315,10 +315,33 @@ final class Referee {
             }
             children += live ? 1 : 0;
         }
+        String leftBehind = simulation.database == null ? null : problemOfLeases(cluster);
+        if (leftBehind != null) {
+            return leftBehind;
+        }
         long counted = cluster.members().stream()
                 .mapToLong(node -> node.host().catalog().counts().total())
                 .sum();
         return counted == children ? null : "the nodes count wrongly: " + counted + " of " + children + " children";
+    }
+
+    /** Each node has one row, without wishes. */
+    private @Nullable String problemOfLeases(SimulatedCluster cluster) {
+        Set<String> held = new TreeSet<>();
+        for (SimulatedNode node : cluster.members()) {
+            ShortLeases.Own own =
+                    node.foreign() ? null : node.authority().shortLeases().own();
+            if (!node.foreign() && (own == null || own.lease().isOver())) {
+                return "has no short lease: " + node;
+            } else if (own != null) {
+                held.add(own.id());
+            }
+        }
+        Map<String, LeaseRow> rows = simulation.database.leases;
+        return held.equals(rows.keySet())
+                        && rows.values().stream().allMatch(row -> row.wishes().isEmpty())
+                ? null
+                : "a lease or a wish is left behind: " + rows.values();
     }
 
     @Nullable

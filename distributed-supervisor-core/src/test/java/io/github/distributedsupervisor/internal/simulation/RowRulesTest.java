@@ -66,6 +66,7 @@ class RowRulesTest {
     void beatOfAReplacedNodeFails() {
         needs(Mitigation.BEAT_IN_TERM, "two instances", script -> {
             SimulatedNode standby = standbyBesideAHostWithoutDatabase(script);
+            script.database.withoutRenewals.add(script.last().node()); // a renewal would show it the list
             script.simulation.await(() -> script.database.row().lists(standby.groupId()));
             script.database.reconnect();
             script.run(2 * TOLERANCE);

@@ -39,8 +39,10 @@ final class SimulatedClients {
     /** Stands for workers with {@code fastFailover}. */
     static final String FAST_TYPE = "fast";
 
-    static final List<String> TYPES = List.of(TYPE, ENTITY_TYPE, LISTENER_TYPE, FAST_TYPE);
+    static final List<String> TYPES = List.of(TYPE, ENTITY_TYPE, LISTENER_TYPE, FAST_TYPE, CounterProcess.TYPE);
     static final Map<String, LeasePromise.Kind> LEASED = Map.of(
+            CounterProcess.TYPE,
+            LeasePromise.Kind.ENTITY,
             ENTITY_TYPE,
             LeasePromise.Kind.ENTITY,
             LISTENER_TYPE,
@@ -126,6 +128,9 @@ final class SimulatedClients {
         }
         startAndTerminate(IN_TURN, until);
         simulation.callers.begin(until);
+        if (simulation.names.contains(CounterProcess.NAME)) {
+            simulation.counter.callAtRandom(until);
+        }
         simulation.after(simulation.between(3_000, until), () -> operate(Account.NAME));
         simulation.after(
                 simulation.between(0, until),

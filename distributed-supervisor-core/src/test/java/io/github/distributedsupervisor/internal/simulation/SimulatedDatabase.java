@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,12 @@ final class SimulatedDatabase extends MemoryRows.Tables {
 
     /** Whether no node reaches it. */
     boolean failing;
+
+    /** Shows a script each short lease that a process is about to delete. */
+    Consumer<LeaseRow> beforeEnd = row -> {};
+
+    /** The nodes whose connection for the short leases fails, while their others work. */
+    final Set<SimulatedNode> withoutRenewals = new HashSet<>();
 
     SimulatedDatabase(Simulation simulation) {
         this.simulation = simulation;

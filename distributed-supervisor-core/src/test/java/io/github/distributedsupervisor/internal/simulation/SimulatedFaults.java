@@ -173,11 +173,18 @@ final class SimulatedFaults {
 
     /** Ends all faults. */
     void end() {
+        if (simulation.names.contains(CounterProcess.NAME)) {
+            repairStore();
+            simulation.database.reconnect();
+            resumeAll();
+            simulation.counter.requireAnswers();
+        }
+        simulation.network.apart = false;
         heal();
         if (simulation.database != null) {
             repairStore();
         }
-        simulation.nodes().stream().filter(SimulatedNode::paused).forEach(node -> node.resume(false));
+        resumeAll();
         if (simulation.mode == Mode.MAJORITY) {
             restoreMajority();
         } else {
@@ -185,6 +192,10 @@ final class SimulatedFaults {
         }
         simulation.grid.checkAfter(0);
         simulation.grid.mergeAfter(500);
+    }
+
+    private void resumeAll() {
+        simulation.nodes().stream().filter(SimulatedNode::paused).forEach(node -> node.resume(false));
     }
 
     /** If too few nodes are left that a quorum has confirmed, a majority of new nodes joins. */

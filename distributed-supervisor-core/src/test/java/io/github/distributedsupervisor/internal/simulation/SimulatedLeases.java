@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.simulation;
 import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.records.rows.MemoryLeases;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** The statements of one process on the short leases. They fail, commit late, and lose or delay their answers. */
@@ -28,13 +29,31 @@ final class SimulatedLeases implements LeaseStore {
 
     @Override
     public Reading renew(LeaseRow next) {
-        return execute(() -> rows.renew(next));
+        return execute(() -> {
+            if (!simulation.uses(Mitigation.RENEWAL_NEVER_INSERTS)) {
+                rows.begin(next);
+            }
+            Reading reading = rows.renew(next);
+            return simulation.uses(Mitigation.WISHES)
+                    ? reading
+                    : new Reading(
+                            reading.leases().stream()
+                                    .map(SimulatedLeases::withoutWishes)
+                                    .toList(),
+                            reading.list());
+        });
+    }
+
+    private static LeaseRow withoutWishes(LeaseRow row) {
+        return new LeaseRow(row.id(), row.beat(), row.endMillis(), row.node(), row.member(), false, Map.of());
     }
 
     @Override
     public boolean end(LeaseRow still) {
+        database.beforeEnd.accept(still);
         return execute(() -> {
-            boolean deleted = rows.end(still);
+            boolean deleted = rows.end(
+                    simulation.uses(Mitigation.END_AS_SEEN) ? still : database.leases.getOrDefault(still.id(), still));
             simulation.trace(node, deleted ? "ENDS THE LEASE" : "does not end the lease", still.id());
             return deleted;
         });
@@ -49,7 +68,14 @@ final class SimulatedLeases implements LeaseStore {
         });
     }
 
+    static LeaseRow renewed(LeaseRow row) {
+        return new LeaseRow(row.id(), row.beat() + 1, row.endMillis(), row.node(), row.member(), false, row.wishes());
+    }
+
     private <T> T execute(Supplier<T> statement) {
+        if (database.withoutRenewals.contains(node)) {
+            throw SimulatedTransport.NO_ANSWER;
+        }
         int luck = simulation.calm() || !database.isReachedBy(node) ? 100 : simulation.random.nextInt(100);
         if (luck == 0) {
             simulation.after(simulation.between(0, 6_000), () -> database.onServer(statement));

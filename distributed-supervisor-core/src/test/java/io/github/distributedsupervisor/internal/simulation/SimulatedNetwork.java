@@ -22,6 +22,9 @@ final class SimulatedNetwork {
     private long slowMillis;
     private BiPredicate<SimulatedNode, SimulatedNode> losesLeaseRequests = (from, to) -> false;
 
+    /** Whether no two nodes reach each other, whatever is healed. */
+    boolean apart;
+
     SimulatedNetwork(Simulation simulation) {
         this.simulation = simulation;
     }
@@ -51,11 +54,11 @@ final class SimulatedNetwork {
     }
 
     boolean isWhole() {
-        return cut.isEmpty();
+        return cut.isEmpty() && !apart;
     }
 
     boolean passes(SimulatedNode from, SimulatedNode to) {
-        return !cut.get(direction(from, to));
+        return apart ? from == to : !cut.get(direction(from, to));
     }
 
     /** Whether messages pass in both directions. */

@@ -39,6 +39,7 @@ import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.time.ClusterTime;
 import io.github.distributedsupervisor.internal.turn.hosting.PlainCodec;
 import io.github.distributedsupervisor.operations.NodeRole;
+import io.github.distributedsupervisor.spi.ChildFactory;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,14 +60,12 @@ final class SimulatedNode {
             Authority.holdOf(Simulation.LONGEST_LEASE).toMillis();
     private static final Duration DRAIN = Duration.ofSeconds(20);
     private static final EventDispatcher NOBODY_LISTENS = new EventDispatcher(List.of(), Thread::new);
-    private static final ChildTypes TYPES = new ChildTypes(
-            SimulatedClients.TYPES.stream().collect(Collectors.toMap(type -> type, type -> arguments -> {
+    static final Map<String, ChildFactory> FACTORIES = SimulatedClients.TYPES.stream()
+            .collect(Collectors.toMap(type -> type, type -> arguments -> {
                 throw new UnsupportedOperationException();
-            })),
-            Map.of(),
-            new PlainCodec(),
-            SizeLimits.NONE,
-            SimulatedClients.OFTEN);
+            }));
+    private static final ChildTypes TYPES =
+            new ChildTypes(FACTORIES, Map.of(), new PlainCodec(), SizeLimits.NONE, SimulatedClients.OFTEN);
 
     private static Settings settings(Duration lease, boolean asIfLarge) {
         return Settings.of(draft -> {
@@ -258,6 +257,14 @@ final class SimulatedNode {
         public boolean announcesRuns(ChildRecord record) {
             return record.name().equals(SimulatedClients.ANNOUNCING);
         }
+
+        @Override
+        public @Nullable LeasePromise promiseOf(String type, String id) {
+            LeasePromise promise = super.promiseOf(type, id);
+            return promise == null || simulation.uses(Mitigation.LISTENER_WAIT)
+                    ? promise
+                    : new LeasePromise(id, promise.kind(), 0);
+        }
     }
 
     private Map<String, LeasePromise.Kind> leasedTypes() {
@@ -321,7 +328,7 @@ final class SimulatedNode {
 
     /** The id in the list of the database. */
     String groupId() {
-        return process() + GroupSetup.WITH_SHORT_LEASE + process();
+        return process() + (number == simulation.oldNode ? "@" : GroupSetup.WITH_SHORT_LEASE) + process();
     }
 
     /** Whether its process has ended. */

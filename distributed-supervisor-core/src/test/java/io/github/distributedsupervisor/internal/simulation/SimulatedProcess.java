@@ -66,6 +66,9 @@ class SimulatedProcess implements RunningChild {
     }
 
     static SimulatedProcess of(ChildRecord record, Mailbox mailbox, SimulatedNode node, Simulation simulation) {
+        if (record.name().equals(CounterProcess.NAME)) {
+            return new CounterProcess(record, mailbox, node, simulation);
+        }
         return record.name().equals(Account.NAME)
                 ? new AccountProcess(record, mailbox, node, simulation)
                 : new SimulatedProcess(record, node, simulation);
@@ -108,7 +111,8 @@ class SimulatedProcess implements RunningChild {
     }
 
     final boolean mayRun() {
-        return permit.getAsBoolean() || !simulation.uses(Mitigation.LEASE_CHECK);
+        return permit.getAsBoolean()
+                || !simulation.uses(promise == null ? Mitigation.LEASE_CHECK : Mitigation.SHORT_LEASE_CHECK);
     }
 
     /** The id of the short lease that holds it; null if none does. */
@@ -140,9 +144,9 @@ class SimulatedProcess implements RunningChild {
         return actsOnlyInRuns() && simulation.now() >= runsUntil;
     }
 
-    /** Whether it may begin no turn any more, so that its successor need not wait for its end. */
-    final boolean isReplacedEarly() {
-        return promise != null && !isListener() && !simulation.database.leases.containsKey(promise.lease());
+    /** Whether the row of its short lease was deleted, so that it may begin no turn any more. */
+    final boolean hasLostLease() {
+        return promise != null && !simulation.database.leases.containsKey(promise.lease());
     }
 
     /** The time between two runs of its schedule. */
@@ -347,6 +351,9 @@ class SimulatedProcess implements RunningChild {
         }
         if (reason == StopReason.FENCED) {
             simulation.referee.fenced(this);
+            if (isListener() && !simulation.uses(Mitigation.LISTENER_STOPS)) {
+                return stopped;
+            }
             if (!simulation.uses(Mitigation.STOP_WHEN_LOST) && !node.merging()) {
                 return stopped;
             }

@@ -49,6 +49,9 @@ final class Simulation {
     private static final int MOST_STEPS = 100_000;
 
     private static final int TRACED = Integer.getInteger("simulation.traced", 200);
+    /** Prints each step, also those of a script. */
+    private static final boolean PRINTS = Boolean.getBoolean("simulation.prints");
+
     private static final Pattern ID = Pattern.compile("000000(\\w\\w)-0000-000(\\w)-0000-000000000000");
 
     /** A broken promise. */
@@ -126,6 +129,7 @@ final class Simulation {
     final Referee referee;
     final SimulatedFaults faults = new SimulatedFaults(this);
     final AccountCallers callers = new AccountCallers(this);
+    final CounterCallers counter = new CounterCallers(this);
     final Unrest unrest = new Unrest(this);
     final boolean eventsSuppressed;
     final boolean slow;
@@ -150,6 +154,12 @@ final class Simulation {
     /** Whether the applications become ready some time after their nodes have joined. */
     final boolean warmsUp;
 
+    /** Whether no node reaches another one until the faults end. */
+    private final boolean apart;
+
+    /** The number of the node whose id in the list is that of a node of 0.7.0. */
+    int oldNode = -1;
+
     private boolean calm;
     private Violation broken;
 
@@ -169,6 +179,10 @@ final class Simulation {
                 .mapToObj(i -> "child-" + i)
                 .collect(Collectors.toCollection(ArrayList::new));
         names.add(SimulatedClients.CHILDREN - 1, Account.NAME);
+        if (mode == Mode.ROWS && !scenario.hasPoison()) {
+            names.add(CounterProcess.NAME);
+        }
+        this.apart = names.contains(CounterProcess.NAME) && Math.abs(seed) % 13 == 3;
         this.database = mode == Mode.ROWS ? new SimulatedDatabase(this) : null;
         this.forever = mode == Mode.ROWS && chance(10);
 
@@ -215,6 +229,7 @@ final class Simulation {
             size = 2;
         }
         listed = hasList ? size : 1;
+        network.apart = apart;
         for (int i = 0; i < size; i++) {
             grid.join(newNode());
         }
@@ -474,12 +489,15 @@ final class Simulation {
     }
 
     void trace(Object... what) {
-        if (!traced) {
+        if (!traced && !PRINTS) {
             return;
         }
         StringBuilder line = new StringBuilder().append(elapsed());
         for (Object each : what) {
             line.append(' ').append(each);
+        }
+        if (PRINTS) {
+            System.out.println(shorten(line));
         }
         trace.add(shorten(line));
         if (trace.size() > TRACED) {

@@ -32,8 +32,10 @@ import org.slf4j.LoggerFactory;
  * end in 850 to 999 behave like a large cluster: they check their records in small slices. In each third hundred of seeds,
  * nodes warm up for up to three seconds.
  *
- * <p>In the mode {@code ROWS}, nodes also propose random lists. Four children have the short tolerance, and some runs
- * of a job outlast it. A quarter of the seeds include nodes whose outage tolerance is three leases.
+ * <p>In the mode {@code ROWS}, nodes also propose random lists. Short leases hold the entities, a listener and, in every
+ * other run of twenty seeds, a worker with {@code fastFailover}. Some runs of a job outlast them. In each thirteenth seed, no node
+ * reaches another one until the faults end. {@link CallReferee} checks the calls that go through real channels.
+ * A quarter of the seeds include nodes whose outage tolerance is three leases.
  *
  * <p>One child, the {@link Account}, takes real turns. {@link TurnReferee}, {@link SimulatedTable},
  * {@link MessageReferee} and {@link Unrest} describe their faults and checks. Only {@link MessageSimulationTest} sends
@@ -62,8 +64,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A simulated merge moves all records in one step; {@code SlowMergeTest} covers merges that take long. The
  * simulation does not reach batched starts and writes, or a full {@code HandOffQueue}, which have their own tests.
- * Neither does it reach the thread of a child ({@code ChildProcess}), reentrant children, streams, or the
- * {@code Channel} of a caller. Its callers follow the same rules for repeating a call.
+ * Neither does it reach the thread of a child ({@code ChildProcess}), reentrant children or streams.
  *
  * <h2>Each rule is needed</h2>
  *
@@ -94,6 +95,7 @@ class SimulationTest {
         final LongAdder answers = new LongAdder();
         final LongAdder unknownCommits = new LongAdder();
         final LongAdder reads = new LongAdder();
+        final LongAdder calls = new LongAdder();
     }
 
     /** The simulated faults would log too many warnings. */
@@ -128,7 +130,8 @@ class SimulationTest {
             assertThat(totals.unknownCommits.sum())
                     .as("commits with an unknown outcome")
                     .isGreaterThan(SEEDS / 4);
-            assertThat(totals.reads.sum()).as("reads with fastFailover").isGreaterThan(SEEDS);
+            assertThat(totals.reads.sum()).as("reads").isGreaterThan(SEEDS);
+            assertThat(totals.calls.sum()).as("answered calls through channels").isGreaterThan(20L * SEEDS);
         }
     }
 
@@ -211,6 +214,7 @@ class SimulationTest {
             totals.starts.add(simulation.referee.starts());
             totals.answers.add(simulation.referee.turns.answers());
             totals.unknownCommits.add(simulation.table.unknownCommits());
+            totals.calls.add(simulation.counter.referee.answers());
             totals.reads.add(simulation.referee.turns.answeredReads());
             return false;
         } catch (Simulation.Violation e) {

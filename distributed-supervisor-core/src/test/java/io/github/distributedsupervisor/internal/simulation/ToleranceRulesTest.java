@@ -19,10 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Entities have the short outage tolerance, workers and runs the long one. The referee checks that none runs twice. */
+/** Entities stop early in an outage, while workers and runs have the outage tolerance. The referee checks that none runs twice. */
 class ToleranceRulesTest {
 
-    private static final String ENTITY = SimulatedClients.FRAGILE;
+    private static final String ENTITY = SimulatedClients.POISON;
+    private static final String LISTENER = SimulatedClients.FRAGILE;
     private static final String WORKER = RowScript.NAME;
     private static final String JOB = SimulatedClients.ANNOUNCING;
 
@@ -213,10 +214,9 @@ class ToleranceRulesTest {
         assertThat(nodeOf(script, JOB)).isSameAs(other);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"EARLY_IF_PROMISED"})
-    void standbyTakesEntitiesEarlyAndWorkersLate(Mitigation rule) {
-        needs(rule, "two instances", script -> {
+    @Test
+    void standbyTakesEntitiesEarlyAndWorkersLate() {
+        needs(Mitigation.EARLY_IF_PROMISED, "two instances", script -> {
             SimulatedNode host = hostOfEntityAndWorker(script);
             SimulatedNode beside = script.add();
             SimulatedNode standby = addStandby(script);
@@ -248,11 +248,12 @@ class ToleranceRulesTest {
 
     /** Some of the requests come after the short wait, and before the standby has asked whether it may remove children. */
     @ParameterizedTest
-    @ValueSource(strings = {ENTITY, JOB, WORKER})
+    @ValueSource(strings = {ENTITY, LISTENER, JOB, WORKER})
     void terminationWaitsOnlyAsLongAsASuccessor(String name) {
         RowScript script = new RowScript();
         SimulatedNode host = hostOfEntityAndWorker(script);
         SimulatedNode standby = addStandby(script);
+        script.start(host, RowScript.spec(LISTENER, host, 0));
         startJob(script, host, 1);
         script.run(LEASE);
         ChildRecord before = Objects.requireNonNull(script.database.recordOf(name));
@@ -304,10 +305,11 @@ class ToleranceRulesTest {
     }
 
     @Test
-    void entityWaitsForTheLeaseOfItsHostAlsoInALaterTerm() {
+    void listenerWaitsForTheLeaseOfItsHostAlsoInALaterTerm() {
         needs(Mitigation.HOLD_OF_HOST, "two instances", script -> {
             script.simulation.leases = List.of(Simulation.LONGEST_LEASE);
-            SimulatedNode host = hostOfEntityAndWorker(script);
+            SimulatedNode host = script.add();
+            script.start(host, RowScript.spec(LISTENER, host, 0));
             script.simulation.leases = List.of(Simulation.LEASE.dividedBy(4));
             script.add();
             script.database.cutOff(host);
@@ -319,7 +321,7 @@ class ToleranceRulesTest {
             script.add(added);
             script.run(TOLERANCE);
 
-            assertThat(nodeOf(script, ENTITY)).isNotSameAs(host);
+            assertThat(nodeOf(script, LISTENER)).isNotSameAs(host);
         });
     }
 }

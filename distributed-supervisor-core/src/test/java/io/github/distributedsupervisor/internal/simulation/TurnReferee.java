@@ -44,11 +44,8 @@ import org.jspecify.annotations.Nullable;
  * at all is checked without exception. A receipt may be missing once the time of the cluster has passed its ten
  * minutes, which happens when that time leaps.
  *
- * <p>In the mode {@code ROWS}, the account has {@code fastFailover} in every other run of twenty seeds, beginning with
- * 20 to 39. Each fourth node lacks the attribute, as during a deployment. Each node that has an instance reads it
- * several times a second, and a read must show all turns that were answered before it was sent. An instance may act
- * beside another one only if it has the attribute and has lost its row. {@code FastFailoverRulesTest} shows an outdated
- * read without the write.
+ * <p>In the mode {@code ROWS}, each node that has an instance reads it several times a second. A read must show all turns that were
+ * answered before it was sent.
  */
 final class TurnReferee {
 
@@ -176,13 +173,11 @@ final class TurnReferee {
                 Objects.equals(turn.due, reminders.get(Account.REMINDER)),
                 "the state and the reminders are of different turns",
                 found);
-        boolean replaced = who instanceof SimulatedProcess process && process.isReplacedEarly();
-        BitSet own = replaced ? inRecord : receipts; // its successor may have added rows
         check(
-                hasAll(receipts, turn.keys) && own.stream().allMatch(turn.keys::get),
+                hasAll(receipts, turn.keys) && receipts.stream().allMatch(turn.keys::get),
                 "the state and the receipts are of different turns",
                 found);
-        if (!mayHaveLostAnswers() && !replaced) {
+        if (!mayHaveLostAnswers()) {
             checkFollows(turn, lastAnswered);
             check(hasAll(receipts, answeredKeys), "the receipt of an answered call was lost", found);
         }
@@ -265,10 +260,7 @@ final class TurnReferee {
             int key = Integer.parseInt(requestKey);
             // the turn of a replaced instance has no effect, as the table and the answers show
             boolean again = before.keys.get(key)
-                    || (answeredKeys.get(key)
-                            && !mayHaveLostAnswers()
-                            && !simulation.transactional
-                            && !process.isReplacedEarly());
+                    || (answeredKeys.get(key) && !mayHaveLostAnswers() && !simulation.transactional);
             check(
                     !again || mayHaveExpired(key),
                     "a key takes effect twice",

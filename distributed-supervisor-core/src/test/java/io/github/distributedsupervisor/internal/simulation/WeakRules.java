@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.simulation;
 
 import io.github.distributedsupervisor.internal.cluster.database.GroupRules;
 import io.github.distributedsupervisor.internal.records.Group;
+import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.Collection;
 import java.util.Set;
@@ -37,6 +38,31 @@ final class WeakRules extends GroupRules {
     @Override
     protected boolean isTolerant(Standing answer) {
         return super.isTolerant(answer) || !simulation.uses(Mitigation.TOLERANCE_ENDS);
+    }
+
+    @Override
+    public boolean mayEnd(LeaseRow row, long stillMillis) {
+        return super.mayEnd(row, simulation.uses(Mitigation.END_AFTER_LEASE) ? stillMillis : 2 * stillMillis);
+    }
+
+    @Override
+    public boolean mayHoldEntities(Group list, String self) {
+        return super.mayHoldEntities(list, self) || !simulation.uses(Mitigation.BESIDE_NEW_NODES);
+    }
+
+    @Override
+    public Group withWaitForStandbys(Group old, Group next) {
+        return simulation.uses(Mitigation.WAIT_FOR_STANDBYS) ? super.withWaitForStandbys(old, next) : next;
+    }
+
+    @Override
+    public boolean mayHaveMissedTakes(boolean lapsed, boolean wasOutside) {
+        return super.mayHaveMissedTakes(lapsed, wasOutside) && simulation.uses(Mitigation.MISSED_TERM);
+    }
+
+    @Override
+    public boolean wentBack(Group earlier, Group later) {
+        return super.wentBack(earlier, later) && simulation.uses(Mitigation.RESTORE_ENDS_LEASE);
     }
 
     @Override

@@ -99,6 +99,9 @@ class RequestBytesTest {
                 new Sample(new NodeRequest.LoanRequest.Lend(
                         "child", 5, 6, true, 0, List.of(new byte[] {1}, new byte[] {2}))),
                 new Sample(new NodeRequest.LoanRequest.AskLoans("child", 5, 6, 4)),
+                new Sample(new MembershipRequest.Ping()),
+                new Sample(new ChildRequest.WakeDirectly("child", SPEC, true, false)),
+                new Sample(new ChildRequest.WakeDirectly("child", null, false, true), ".forwarded"),
                 new Sample(new Query.Inspect("child")),
                 new Sample(new Query.IfLost()));
     }
@@ -182,7 +185,8 @@ class RequestBytesTest {
                 "node-requests-0.3.properties",
                 "node-requests-0.4.properties",
                 "node-requests-0.6.properties",
-                "node-requests-0.7.properties")) {
+                "node-requests-0.7.properties",
+                "node-requests-0.8.properties")) {
             try (InputStream in = RequestBytesTest.class.getResourceAsStream("/fixtures/" + file)) {
                 all.load(in);
             }
