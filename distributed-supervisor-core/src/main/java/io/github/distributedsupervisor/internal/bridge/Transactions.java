@@ -42,6 +42,11 @@ public interface Transactions {
         /** Begins a transaction on this thread. */
         Transaction begin(String child);
 
+        /** The same for a child that this short lease holds. Whoever ends the lease may roll the transaction back. */
+        default Transaction begin(String child, String shortLease) {
+            return begin(child);
+        }
+
         /**
          * Calls the method with all its advice, and enters the scope where the transaction begins. Advice may never get there.
          *

@@ -119,6 +119,11 @@ final class ListenerMethod implements TransactionDriver.Party {
     }
 
     @Override
+    public @Nullable String shortLease() {
+        return parts.host().shortLeaseOf(parts.name());
+    }
+
+    @Override
     public boolean mayRepeat() {
         return true;
     }

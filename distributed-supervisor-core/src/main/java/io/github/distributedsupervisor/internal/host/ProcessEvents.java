@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
+import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.records.RecordSaves;
 import io.github.distributedsupervisor.internal.records.StartIds;
@@ -141,6 +142,12 @@ public class ProcessEvents implements ProcessOwner {
     public @Nullable String tenantOf(String name) {
         HostedChild child = children.find(name);
         return child == null ? null : child.writer.plannedSpec().notes().owner();
+    }
+
+    @Override
+    public @Nullable String shortLeaseOf(String name) {
+        HostedChild child = children.find(name);
+        return child == null ? null : LeasePromise.leaseOf(child.record());
     }
 
     @Override

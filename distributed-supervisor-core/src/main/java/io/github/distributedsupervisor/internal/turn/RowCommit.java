@@ -46,6 +46,11 @@ class RowCommit implements TransactionDriver.Party {
     }
 
     @Override
+    public @Nullable String shortLease() {
+        return parts.owner().shortLeaseOf(parts.name());
+    }
+
+    @Override
     public Transaction begun(Transaction open) {
         return parts.child().maker.watch(open);
     }

@@ -27,6 +27,11 @@ public final class TransactionDriver implements Transactions.Scope, Transaction.
     /** What commits together with the application's SQL. Its methods are called in this order. */
     public interface Party {
 
+        /** The id of the short lease that holds the child; null if none does. */
+        default @Nullable String shortLease() {
+            return null;
+        }
+
         /** Returns the transaction, or a wrapper of it. */
         default Transaction begun(Transaction open) {
             return open;
@@ -127,7 +132,8 @@ public final class TransactionDriver implements Transactions.Scope, Transaction.
         inside = null;
         written = false;
         try {
-            transaction = boundary.begin(name);
+            String lease = party.shortLease();
+            transaction = lease == null ? boundary.begin(name) : boundary.begin(name, lease);
             stage = Stage.OPEN;
             CurrentChild.set(InTransaction.OPEN);
             return run(method);

@@ -16,6 +16,8 @@ import io.github.distributedsupervisor.boot.internal.setup.ProcessRole;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.LeaseRow;
+import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Taken;
@@ -30,6 +32,8 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,10 +46,11 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The statements of the database mode, which each database must pass. */
 @ExtendWith(OutputCaptureExtension.class)
-abstract class ClusterDatabaseContract extends RowTableContract {
+abstract class ClusterDatabaseContract extends RowTableContract implements LeaseStoreContract {
 
     static final String A = "3f9c0a1b2c3d4e5f@10.0.0.5:5701";
     static final String B = "77aa0a1b2c3d4e5f@[fe80::1%eth0]:5701";
@@ -60,6 +65,41 @@ abstract class ClusterDatabaseContract extends RowTableContract {
 
     GroupStore groupOf(ApplicationContext context) {
         return databaseOf(context).openGroup();
+    }
+
+    /** Under the longest name that a cluster can have. */
+    @Override
+    public void withStores(Consumer<Function<String, Stores>> test) {
+        StoreContexts.runner()
+                .withPropertyValues(database().mode(cluster + "x".repeat(200 - cluster.length())))
+                .run(context -> test.accept(supervisor -> {
+                    ClusterDatabase database =
+                            context.getBean(ChildStores.class).storeOf(supervisor);
+                    return new Stores(database.openLeases(), database.openGroup());
+                }));
+    }
+
+    @Test
+    void leaseIsNoRowOfItsClusterAndOutlastsTheStatementThatEmptiesAllLists() {
+        runner().run(context -> {
+            LeaseStore leases = databaseOf(context).openLeases();
+            leases.begin(LeaseStoreContract.lease(ONE, 1));
+            JdbcTemplate sql = database().sql();
+            assertThat(sql.queryForList(
+                            "SELECT nodes FROM supervisor_group WHERE cluster_name = ? AND lease_millis = 1500",
+                            cluster))
+                    .isEmpty();
+
+            sql.update(
+                    "UPDATE supervisor_group SET nodes = '~rows ', wait_millis = 0, term = term + 1 WHERE cluster_name LIKE ?",
+                    "%" + cluster);
+
+            assertThat(leases.begin(LeaseStoreContract.lease(TWO, 1)).leases())
+                    .extracting(LeaseRow::id)
+                    .containsExactlyInAnyOrder(ONE, TWO);
+            assertThat(leases.renew(LeaseStoreContract.lease(ONE, 2)).leases())
+                    .contains(LeaseStoreContract.lease(ONE, 2));
+        });
     }
 
     static Group row(long term, String... nodes) {
@@ -229,12 +269,15 @@ abstract class ClusterDatabaseContract extends RowTableContract {
             younger.announce("younger:1");
             new MemberTable(statements, tables, cluster, "old", ProcessRole.NODE, null, null).announce("other:1");
             assertThat(me.others()).as("without its own row").isEmpty();
+            assertThat(me.renewAndRead()).as("without its own row").isEmpty();
             assertThat(me.announce("me:1")).isFalse();
             age("older:1", "'50' SECOND");
             assertThat(me.others()).extracting(MemberTable.Row::address).containsExactly("younger:1", "older:1");
             assertThat(me.others().get(1).age().toSeconds()).isBetween(50L, 100L);
 
-            assertThat(older.announce("older:1")).isTrue();
+            assertThat(older.renewAndRead().orElseGet(() -> older.announce("older:1") ? older.others() : List.of()))
+                    .extracting(MemberTable.Row::address)
+                    .containsExactly("me:1", "younger:1");
             younger.withdraw();
             assertThat(me.others()).singleElement().matches(row -> row.age().toSeconds() < 50);
 

@@ -1,15 +1,23 @@
 package io.github.distributedsupervisor.boot.autoconfigure;
 
+import static io.github.distributedsupervisor.boot.autoconfigure.LeaseStoreContract.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.distributedsupervisor.internal.records.GroupStore;
+import io.github.distributedsupervisor.internal.records.LeaseStore;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -49,6 +57,74 @@ abstract class ClusterServerContract extends ClusterDatabaseContract {
                 relay.cut();
             });
         }
+    }
+
+    @Test
+    void eachSupervisorLearnsThatTheConnectionOfTheLeasesHasBroken() throws IOException {
+        try (Relay relay = new Relay(database().url())) {
+            runner().withPropertyValues("spring.datasource.url=" + relay.url()).run(context -> {
+                LeaseStore first = databaseOf(context).openLeases();
+                LeaseStore second =
+                        context.getBean(ChildStores.class).storeOf("second").openLeases();
+                first.begin(lease(ONE, 1));
+                second.begin(lease(TWO, 1));
+                AtomicLong beat = new AtomicLong(1);
+
+                for (Runnable fault : List.<Runnable>of(relay::cut, relay::silence)) {
+                    fault.run();
+                    failsWithinALease(() -> first.renew(lease(ONE, beat.incrementAndGet())));
+                    assertThat(first.renew(lease(ONE, beat.incrementAndGet())).leases())
+                            .containsExactly(lease(ONE, beat.get()));
+                    failsWithinALease(() -> second.renew(lease(TWO, beat.incrementAndGet())));
+                    assertThat(second.renew(lease(TWO, beat.incrementAndGet())).leases())
+                            .containsExactly(lease(TWO, beat.get()));
+                }
+                relay.cut();
+            });
+        }
+    }
+
+    @Test
+    void endOfALeaseRollsBackItsTurnsAlone() {
+        runner().run(context -> {
+            try (FrozenTurns turns = new FrozenTurns(database(), databaseOf(context))) {
+                turns.assertThatTheEndOfALeaseRollsBackItsTurnsAlone();
+            }
+        });
+    }
+
+    @Test
+    void renewalPassesAHeartbeatThatWaits() {
+        runner().withPropertyValues("distributed-supervisor.store.max-connections=2")
+                .run(context -> {
+                    GroupStore group = groupOf(context);
+                    LeaseStore leases = databaseOf(context).openLeases();
+                    group.insert(row(1, A));
+                    leases.begin(lease(ONE, 1));
+                    try (Connection other = database().unpooled().getConnection();
+                            PreparedStatement lock = other.prepareStatement(
+                                    "SELECT 1 FROM supervisor_group WHERE cluster_name = ? AND supervisor_name = 'rooms' FOR UPDATE")) {
+                        other.setAutoCommit(false);
+                        lock.setString(1, cluster);
+                        lock.execute();
+                        CompletableFuture<Boolean> heartbeat =
+                                CompletableFuture.supplyAsync(() -> group.beat(row(1, A)));
+                        await().pollInterval(Duration.ofMillis(10)).until(this::heartbeatWaits);
+
+                        assertThat(leases.renew(lease(ONE, 2)).leases()).containsExactly(lease(ONE, 2));
+
+                        other.rollback();
+                        assertThat(heartbeat.join()).as("before its time limit").isTrue();
+                    }
+                });
+    }
+
+    private boolean heartbeatWaits() {
+        String running = database().url().contains("postgresql")
+                ? "SELECT query FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
+                : "SELECT info FROM information_schema.processlist WHERE info IS NOT NULL";
+        return database().sql().queryForList(running, String.class).stream()
+                .anyMatch(sql -> sql.contains("SET beat = beat + 1"));
     }
 
     @Test

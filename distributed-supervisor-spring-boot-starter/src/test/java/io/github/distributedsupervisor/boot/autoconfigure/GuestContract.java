@@ -34,8 +34,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 abstract class GuestContract {
 
-    /** The default of {@code store.max-connections}, and the pool of the application. */
-    static final int CONNECTIONS_OF_NODE = 5 + Replica.POOL;
+    /** The default of {@code store.max-connections}, one that asks about unanswered statements, and the pool of the application. */
+    static final int CONNECTIONS_OF_NODE = 5 + 1 + Replica.POOL;
 
     private static final int TERMINATED = 10;
     private static final int SLEEPER = 11;
@@ -115,7 +115,7 @@ abstract class GuestContract {
             calls.awaitAnswers();
         }
         assertThat(nodes).noneMatch(node -> node.hasPublished(ChildStoppedEvent.class));
-        await("idle connections are given back").until(() -> connections() <= 2 * (Replica.POOL + 1));
+        await("idle connections are given back").until(() -> connections() <= 2 * (Replica.POOL + 2));
     }
 
     private void holdLock(String sql, Duration time, List<Replica> nodes) throws SQLException {

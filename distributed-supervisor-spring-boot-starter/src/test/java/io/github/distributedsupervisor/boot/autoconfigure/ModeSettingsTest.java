@@ -118,7 +118,10 @@ class ModeSettingsTest {
         stores.withPropertyValues(properties("store.table=jobs.child"))
                 .run(context -> assertThat(context).hasNotFailed());
 
-        assertThat(database.sql().queryForList("SELECT cluster_name FROM jobs.supervisor_group", String.class))
+        assertThat(database.sql()
+                        .queryForList(
+                                "SELECT cluster_name FROM jobs.supervisor_group WHERE cluster_name NOT LIKE '~%'",
+                                String.class))
                 .containsExactly("shop");
     }
 

@@ -230,6 +230,26 @@ abstract class RowTableContract {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void unlistedTakeNeedsOnlyTheMarkAndTheRowAsItWasRead(boolean together) {
+        withTable(table -> {
+            create(table, running("a", 5, 5), running("b", 5, 5), running("c", 5, 5));
+            List<Take> takes = List.of(
+                    new Take(running("a", 6, 9), version(5, 5), RowTable.UNLISTED),
+                    new Take(running("new", 6, 9), null, RowTable.UNLISTED),
+                    new Take(running("b", 6, 9), version(5, 4), RowTable.UNLISTED),
+                    new Take(running("c", 6, 9), version(5, 5), ANY));
+
+            group.replace(LIST, new Group(8, 0, Set.of(NODE), 0, 3_000, Group.FOREVER, false));
+            assertThat(run(together, table::take, takes)).containsOnly(Taken.REFUSED);
+
+            group.replace(group.read(), ClusterDatabaseContract.row(9));
+            assertThat(run(together, table::take, takes))
+                    .containsExactly(Taken.WRITTEN, Taken.WRITTEN, Taken.REFUSED, Taken.REFUSED);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void takeNeedsAMarkedListThatNamesItsNode(boolean together) {
         withTable(table -> {
             create(table, running("a", 5, 5));

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.boot.autoconfigure.Relay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -62,6 +63,25 @@ class ServerRoundTripsIT extends RunningPlant {
 
         assertThat(ofCall - ofService).isEqualTo(POSTGRES ? 1 : 6);
         assertThat(rows()).isEqualTo(60);
+    }
+
+    @Test
+    void onlyTheTransactionsOfEntitiesAndListenersShowTheirLease() throws Exception {
+        String labelled = "select count(*) from supervisor_group where cluster_name like '~leases %' and "
+                + (POSTGRES
+                        ? "current_setting('application_name') like '% ~lease-' || supervisor_name"
+                        : "is_used_lock(concat('~lease-', supervisor_name, '-', connection_id())) is not null");
+        List<Integer> seen = new CopyOnWriteArrayList<>();
+        Plant.Step look = () -> seen.add(jdbc.queryForObject(labelled, Integer.class));
+
+        machine.transactional(step(look));
+        publish("required", step(look));
+        Clusters.await().until(() -> seen.size() == 2);
+        Plant.STEPS.put("transactional-job", look);
+        awaitRun("transactional-job", runNow("transactional-job"));
+        look.run();
+
+        assertThat(seen).containsExactly(1, 1, 0, 0);
     }
 
     @Test

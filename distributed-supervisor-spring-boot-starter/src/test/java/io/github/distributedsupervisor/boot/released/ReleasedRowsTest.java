@@ -176,7 +176,8 @@ class ReleasedRowsTest {
         int age = ScratchDatabase.RELEASES.indexOf(release);
         try (ConfigurableApplicationContext node = fixture.start("node-a", settingsOf(release))) {
             DistributedSupervisor supervisor = node.getBean(DistributedSupervisor.class);
-            assertThat(fixture.sql.queryForObject("SELECT nodes FROM supervisor_group", String.class))
+            assertThat(fixture.sql.queryForObject(
+                            "SELECT nodes FROM supervisor_group WHERE cluster_name NOT LIKE '~%'", String.class))
                     .startsWith("~rows ");
             if (age >= 2) {
                 checkAccounts(supervisor);

@@ -48,7 +48,7 @@ class DevelopmentSetUpTest {
 
             assertThat(jdbc.sql("select id from orders").query().singleColumn()).containsExactly(1);
             await().until(() -> Shop.counter(supervisor, "shipped").count() == 1);
-            assertThat(jdbc.sql("select nodes from supervisor_group")
+            assertThat(jdbc.sql("select nodes from supervisor_group where cluster_name not like '~%'")
                             .query(String.class)
                             .single())
                     .startsWith("~rows ");
@@ -56,9 +56,10 @@ class DevelopmentSetUpTest {
                     .contains("This set-up guarantees", "durable messages take effect once", "waits up to 25 s")
                     .contains("H2 in memory loses all children")
                     .contains("has joined the cluster '"
-                            + jdbc.sql("select cluster_name from supervisor_group")
+                            + jdbc.sql("select cluster_name from supervisor_group where cluster_name not like '~%'")
                                     .query(String.class)
-                                    .single() + "'")
+                                    .single()
+                            + "'")
                     .doesNotContain("records in memory", "has no effect", "cluster.interface", "ssl.bundle");
         }
     }

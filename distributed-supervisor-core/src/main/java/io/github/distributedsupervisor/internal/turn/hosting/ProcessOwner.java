@@ -99,6 +99,11 @@ public interface ProcessOwner {
         return 0;
     }
 
+    /** The id of the short lease by which this node holds a child; null for none. Any thread. */
+    default @Nullable String shortLeaseOf(String name) {
+        return null;
+    }
+
     /** Whether no instance of this child has ever started. Any thread. */
     default boolean hasNeverRun(String name) {
         return false;

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.sql.TableSearch;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.internal.support.LogText;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -86,7 +87,10 @@ public final class StoreDatabase implements AutoCloseable {
         String emptyText = dialect == Dialect.H2 && takesEmptyTextForNull() ? " " : "";
         warnOfSharedConnection();
         StoreConnections connections = new StoreConnections(connector, settings.maxConnections());
-        StoreConnections ofLeases = new StoreConnections(connector, LEASE_CONNECTIONS);
+        StoreConnections ofLeases = new StoreConnections(
+                connector,
+                LEASE_CONNECTIONS,
+                dialect == Dialect.MYSQL ? StoreConnections.SEVERAL_STATEMENTS : Map.of());
         return new Parts(
                 connector,
                 connections,

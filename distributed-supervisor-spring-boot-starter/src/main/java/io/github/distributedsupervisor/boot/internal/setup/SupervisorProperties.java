@@ -312,7 +312,7 @@ public record SupervisorProperties(
      * @param initializeSchema Where missing tables, columns and indexes are created: 'always', in 'embedded' databases,
      *     or 'never'. By default, wherever neither Flyway nor Liquibase manages the database.
      * @param maxConnections Maximum number of a node's connections beside the application's pool, at least 2. An idle
-     *     node keeps one.
+     *     node keeps two.
      */
     public record Store(
             @DefaultValue("supervised_child") String table,

@@ -57,7 +57,7 @@ class TransactionSetUpsIT {
         assertThat(shop.account("ann").depositSerializably("first", 100)).isEqualTo(100);
 
         shop.assertBooked("ann", 100);
-        assertThat(shop.notes("ann")).containsExactly("serializable 10s 0");
+        assertThat(shop.notes("ann")).containsExactly("serializable 10001ms 0");
     }
 
     @Test

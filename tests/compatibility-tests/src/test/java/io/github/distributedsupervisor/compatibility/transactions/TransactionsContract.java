@@ -527,7 +527,7 @@ abstract class TransactionsContract {
             Step.once(key + i, (services, context) -> inside.add(services.settings()));
             account.depositSerializably(key + i, 1);
         }
-        assertThat(inside).hasSize(10).containsOnly("serializable 10s 0");
+        assertThat(inside).hasSize(10).containsOnly("serializable 10001ms 0");
 
         for (int i = 0; i < 20; i++) {
             assertThat(shop.bean(Services.class).settings()).isEqualTo("read committed 0 0");

@@ -179,7 +179,7 @@ class DatabaseTenantsUpdateIT {
 
     private long markedAt() throws IOException, InterruptedException {
         return database.number(
-                "select coalesce(substring(nodes from '~tenants\\S*-(\\d+) '), '0') from supervisor_group");
+                "select coalesce(substring(nodes from '~tenants\\S*-(\\d+) '), '0') from supervisor_group where cluster_name not like '~%'");
     }
 
     private void finishWhatLastsAcrossTheMark() throws Exception {

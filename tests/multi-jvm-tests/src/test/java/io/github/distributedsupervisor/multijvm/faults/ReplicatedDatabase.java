@@ -46,7 +46,8 @@ final class ReplicatedDatabase implements AutoCloseable {
 
     /** The column {@code nodes} of the promoted replica. */
     String list() throws IOException, InterruptedException {
-        return run("psql -XAt -h 127.0.0.1 -p 5434 -c 'select nodes from supervisor_group'");
+        return run(
+                "psql -XAt -h 127.0.0.1 -p 5434 -c \"select nodes from supervisor_group where cluster_name not like '~%'\"");
     }
 
     /** Asks the server that is the primary now. */

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -187,11 +188,16 @@ public final class Connector {
     }
 
     public Link open() throws SQLException {
+        return open(Map.of());
+    }
+
+    /** @param further properties of the driver, if it can be given any */
+    Link open(Map<String, String> further) throws SQLException {
         if (login == null) {
             return borrow();
         }
         String user = login.user();
-        Link link = new Link(login.connect(), false, dialect);
+        Link link = new Link(login.connect(further), false, dialect);
         link.userOfPool = user;
         return link;
     }

@@ -103,24 +103,29 @@ final class Login {
     }
 
     Connection connect() throws SQLException {
+        return connect(Map.of());
+    }
+
+    /** @param further properties of the driver, which have no effect unless the source has a URL */
+    Connection connect(Map<String, String> further) throws SQLException {
         DataSource source = source();
         if (source instanceof AbstractDriverBasedDataSource plain) {
             String url = Objects.requireNonNull(plain.getUrl(), "the DataSource has no URL");
             Connection connection =
-                    open(url, plain.getConnectionProperties(), plain.getUsername(), plain.getPassword());
+                    open(url, plain.getConnectionProperties(), plain.getUsername(), plain.getPassword(), further);
             return choosePlace(connection, plain.getCatalog(), plain.getSchema(), null);
         }
         HikariDataSource pool = (HikariDataSource) source;
-        return choosePlace(open(pool), pool.getCatalog(), pool.getSchema(), pool.getConnectionInitSql());
+        return choosePlace(open(pool, further), pool.getCatalog(), pool.getSchema(), pool.getConnectionInitSql());
     }
 
-    private Connection open(HikariDataSource pool) throws SQLException {
+    private Connection open(HikariDataSource pool, Map<String, String> further) throws SQLException {
         Credentials credentials = HAS_CREDENTIALS ? credentialsOf(pool) : null;
         String user = credentials == null ? pool.getUsername() : credentials.getUsername();
         String password = credentials == null ? pool.getPassword() : credentials.getPassword();
         String url = pool.getJdbcUrl();
         if (url != null && pool.getDataSourceClassName() == null && pool.getDataSource() == null) {
-            return open(url, pool.getDataSourceProperties(), user, password);
+            return open(url, pool.getDataSourceProperties(), user, password, further);
         }
         HikariPool started =
                 (HikariPool) Objects.requireNonNull(pool.getHikariPoolMXBean(), "the pool has not started");
@@ -137,7 +142,12 @@ final class Login {
         return Boolean.getBoolean(USES_GETTERS) ? null : pool.getCredentials();
     }
 
-    private Connection open(String url, @Nullable Properties ofSource, @Nullable String user, @Nullable String password)
+    private Connection open(
+            String url,
+            @Nullable Properties ofSource,
+            @Nullable String user,
+            @Nullable String password,
+            Map<String, String> further)
             throws SQLException {
         Properties properties = new Properties();
         if (ofSource != null) {
@@ -150,6 +160,7 @@ final class Login {
             properties.setProperty("password", password);
         }
         properties.putAll(limits(url));
+        properties.putAll(further);
         return firstThatAnswers(eachHost(url), properties);
     }
 

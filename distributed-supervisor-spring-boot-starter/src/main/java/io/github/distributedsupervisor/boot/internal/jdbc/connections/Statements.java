@@ -43,6 +43,9 @@ public final class Statements {
 
     private static final long CHECK_MILLIS = 250;
 
+    /** Of MySQL and MariaDB. */
+    private static final int SYNTAX_ERROR = 1064;
+
     public final WriteRefusalTracker refusals =
             new WriteRefusalTracker(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
 
@@ -54,6 +57,9 @@ public final class Statements {
     private final @Nullable String flush;
     private final String emptyText;
     private volatile @Nullable TransactionDialect fitted;
+
+    /** False once a connection has refused several statements in one text. */
+    private volatile boolean joinsStatements;
 
     /** Begins the comment by which this node, and an administrator, find its statements on the server. */
     private final String mark =
@@ -70,6 +76,7 @@ public final class Statements {
         this.connections = connections;
         this.dialect = dialect;
         this.flush = flush;
+        this.joinsStatements = connections.asksForSeveralStatements();
     }
 
     public Dialect dialect() {
@@ -115,7 +122,7 @@ public final class Statements {
     }
 
     /**
-     * For a statement about the cluster that comes several times a second. It is sent alone if its session has the settings for
+     * For a statement about the cluster that comes each second. It is sent alone if its session has the settings for
      * writes, so the server may go on with it for longer than this node waits.
      */
     public Runner frequent(int seconds) {
@@ -160,15 +167,37 @@ public final class Statements {
         }
 
         public <T> List<T> query(String sql, RowMapper<T> mapper, Object... values) {
-            return run(sql, values, executed -> {
-                List<T> found = new ArrayList<>();
-                try (ResultSet rows = executed.getResultSet()) {
-                    while (rows.next()) {
-                        found.add(mapper.mapRow(rows, found.size()));
-                    }
-                }
-                return found;
+            return run(sql, values, executed -> rowsOf(executed, mapper));
+        }
+
+        /** For PostgreSQL, and a purpose whose statements each have a transaction. A query that changes its settings comes first. */
+        public <T> List<T> queryWith(String settings, Sql query, RowMapper<T> mapper) {
+            return run(settings + "; " + query.text(), query.values().toArray(), executed -> {
+                executed.getMoreResults();
+                return rowsOf(executed, mapper);
             });
+        }
+
+        /** Commits a {@link #touch}, and then runs a query. That is one round trip where the driver and the server allow it. */
+        public <T> List<T> queryAfter(Sql change, Sql query, RowMapper<T> mapper) {
+            if (joinsStatements) {
+                try {
+                    Object[] values = {change.values(), query.values()};
+                    return run(change.text() + "; " + query.text(), values, executed -> {
+                        if (!executed.getMoreResults()) {
+                            throw new SQLException("a proxy has dropped the second statement", "42000", SYNTAX_ERROR);
+                        }
+                        return rowsOf(executed, mapper);
+                    });
+                } catch (DataAccessResourceFailureException e) {
+                    if (!(e.getCause() instanceof SQLException cause && cause.getErrorCode() == SYNTAX_ERROR)) {
+                        throw e;
+                    }
+                    joinsStatements = false;
+                }
+            }
+            touch(change.text(), change.values());
+            return query(query.text(), mapper, query.values());
         }
 
         public boolean exists(String sql, Object... values) {
@@ -296,6 +325,16 @@ public final class Statements {
                 return result.of(statement);
             }
         }
+    }
+
+    private static <T> List<T> rowsOf(PreparedStatement executed, RowMapper<T> mapper) throws SQLException {
+        List<T> found = new ArrayList<>();
+        try (ResultSet rows = executed.getResultSet()) {
+            while (rows.next()) {
+                found.add(mapper.mapRow(rows, found.size()));
+            }
+        }
+        return found;
     }
 
     /** Follows a commit. */

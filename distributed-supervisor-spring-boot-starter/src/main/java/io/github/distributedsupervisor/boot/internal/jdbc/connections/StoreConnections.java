@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreConnections implements AutoCloseable {
 
+    /** For MySQL and MariaDB. */
+    public static final Map<String, String> SEVERAL_STATEMENTS = Map.of("allowMultiQueries", "true");
+
     /** A statement waits so long for a connection that is in use before another one is opened. */
     private static final long GROW_MILLIS = 20;
 
@@ -52,6 +55,7 @@ public final class StoreConnections implements AutoCloseable {
 
     private final Connector connector;
     private final int limit;
+    private final Map<String, String> ofDriver;
 
     /** The one that was used last comes last. */
     private final List<Link> idle = new ArrayList<>();
@@ -100,6 +104,12 @@ public final class StoreConnections implements AutoCloseable {
     }
 
     public StoreConnections(Connector connector, int limit) {
+        this(connector, limit, Map.of());
+    }
+
+    /** @param ofDriver further properties for its logins */
+    public StoreConnections(Connector connector, int limit, Map<String, String> ofDriver) {
+        this.ofDriver = ofDriver;
         this.connector = connector;
         this.limit = limit;
         this.entrances = Map.of(
@@ -108,6 +118,11 @@ public final class StoreConnections implements AutoCloseable {
                 ConnectionPurpose.BACKGROUND_READ, new Semaphore(1, true),
                 ConnectionPurpose.BACKGROUND_WRITE, new Semaphore(1, true));
         connector.takeFirst().ifPresent(idle::add);
+    }
+
+    /** Whether its logins ask MySQL's drivers to accept several statements in one text. */
+    boolean asksForSeveralStatements() {
+        return ofDriver.equals(SEVERAL_STATEMENTS);
     }
 
     int limit() {
@@ -310,7 +325,7 @@ public final class StoreConnections implements AutoCloseable {
 
     private void logIn() {
         try {
-            Link link = connector.open();
+            Link link = connector.open(ofDriver);
             if (!loggedIn(link)) {
                 link.close();
             }

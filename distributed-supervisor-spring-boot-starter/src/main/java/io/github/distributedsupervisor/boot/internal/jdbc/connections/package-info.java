@@ -3,15 +3,16 @@
  * and {@code Connector} opens them like the application's data source.
  *
  * <p>Beside the application's pool, <b>a node has at most {@code store.max-connections} connections on the server</b>,
- * for all its supervisors together. An idle node keeps one. It opens another when a statement has to wait, and closes
- * it after five idle seconds. Three connections are reserved for reads, heartbeats and the check for abandoned
- * statements, and saves use the rest. With a limit below four, saves still get one connection. A heartbeat may then
+ * for all its supervisors together. An idle node keeps two, one of them for the short leases alone. It opens another when
+ * a statement has to wait, and closes it after five idle seconds. Three connections are reserved for reads, heartbeats
+ * and those leases, and saves use the rest. With a limit below four, saves still get one connection. A heartbeat may then
  * have to wait for a slow save, which can count as an outage. Raise the limit if many children have states above 64 KB,
  * because these are not saved in batches.
  *
  * <p>A statement can stay on the server after the node has given it up. Its connection then still counts towards the
- * limit, until the node no longer finds it in {@code pg_stat_activity} or the process list. You can find it there too:
- * each statement begins with the comment {@code /* distributed-supervisor}. Keep {@code track_activities} on.
+ * limit, until the node no longer finds it in {@code pg_stat_activity} or the process list. Asking for it can take
+ * up to two further connections. You can find it there too: each statement begins with the comment
+ * {@code /* distributed-supervisor}. Keep {@code track_activities} on.
  *
  * <p>The node logs in with the URL, the current credentials and the {@code connection-init-sql} of the application's
  * HikariCP pool, and follows its {@code max-lifetime}. A login may take ten seconds. Of several PostgreSQL hosts in a

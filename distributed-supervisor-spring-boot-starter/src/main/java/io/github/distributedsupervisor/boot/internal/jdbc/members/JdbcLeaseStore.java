@@ -6,36 +6,46 @@ import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.MysqlDialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.LeaseRow;
 import io.github.distributedsupervisor.internal.records.LeaseStore;
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.springframework.dao.DataAccessResourceFailureException;
 
 /** The short leases of one supervisor, as further rows of {@code supervisor_group}. See {@link LeaseColumns}. */
 public final class JdbcLeaseStore implements LeaseStore {
 
+    private static final Logger LOGGER = LogText.logger(JdbcLeaseStore.class);
+
     private static final String COLUMNS = JdbcGroupStore.VALUES + ", supervisor_name";
+
+    /** They end with the transaction. In a table with many dead rows, the planner would rather sort them all, or scan it. */
+    private static final String FOR_RENEWAL = "SELECT concat(set_config('synchronous_commit', 'off', true),"
+            + " set_config('enable_sort', 'off', true), set_config('enable_seqscan', 'off', true)) IS NULL";
 
     /** MySQL's error for a change on a server with {@code read_only}. */
     private static final int READ_ONLY = 1290;
 
     private final Statements statements;
-    private final Statements.Runner changes;
-    private final Statements.Runner renewals;
+    private final Statements.Runner runner;
+    private final Statements.Runner checks;
     private final Sessions sessions;
     private final Dialect dialect;
     private final String table;
     private final Owner owner;
     private final String key;
     private final String update;
-    private final String select;
+    private final Sql select;
+    private final String renewalOnPostgres;
 
     private long lostConnections;
 
@@ -43,21 +53,29 @@ public final class JdbcLeaseStore implements LeaseStore {
     private @Nullable String server;
 
     /** Either a lease or the list. */
-    private record Found(@Nullable LeaseRow lease, @Nullable Group list, String server) {}
+    private record Found(@Nullable LeaseRow lease, @Nullable Group list, String server) {
+
+        boolean isBehind(LeaseRow next) {
+            return lease != null && lease.id().equals(next.id()) && lease.beat() < next.beat();
+        }
+    }
 
     /** Does not connect yet. */
     public JdbcLeaseStore(Statements statements, int seconds, Tables tables, Owner owner) {
         this.statements = statements;
-        this.changes = statements.of(ConnectionPurpose.MEMBERSHIP, seconds);
-        this.renewals = statements.frequent(seconds);
+        this.runner = statements.of(ConnectionPurpose.MEMBERSHIP, seconds);
+        this.checks = statements.of(ConnectionPurpose.CHECK);
         this.sessions = new Sessions(statements);
         this.dialect = statements.dialect();
         this.table = tables.group();
         this.owner = owner;
         this.key = LeaseColumns.clusterOf(owner);
         this.update = "UPDATE " + table + " SET beat = ?, lease_millis = ?, nodes = ?" + Owner.WHERE + " AND beat < ?";
-        this.select =
-                selecting(0, table) + Owner.WHERE + " UNION ALL " + selecting(1, table) + " WHERE cluster_name = ?";
+        this.select = Sql.of(
+                selecting(0, table) + Owner.WHERE + " UNION ALL " + selecting(1, table) + " WHERE cluster_name = ?",
+                owner.key(),
+                key);
+        this.renewalOnPostgres = renewalOnPostgres();
     }
 
     private String selecting(int isLease, String source) {
@@ -74,8 +92,8 @@ public final class JdbcLeaseStore implements LeaseStore {
         String insert = "INSERT INTO " + table + " (beat, lease_millis, nodes, cluster_name, supervisor_name)"
                 + " VALUES (?, ?, ?, ?, ?)" + dialect.unlessPresent("cluster_name, supervisor_name");
         return reading(() -> {
-            changes.write(insert, valuesOf(first));
-            return read();
+            runner.write(insert, valuesOf(first));
+            return runner.query(select.text(), this::found, select.values());
         });
     }
 
@@ -83,30 +101,47 @@ public final class JdbcLeaseStore implements LeaseStore {
     public Reading renew(LeaseRow next) {
         return reading(() -> {
             if (dialect == Dialect.POSTGRESQL) {
-                return renewOnPostgres(next);
+                Sql renewal = Sql.of(
+                        renewalOnPostgres,
+                        key,
+                        key,
+                        valuesOf(next),
+                        next.beat(),
+                        next.id(),
+                        owner.key(),
+                        owner.supervisor());
+                List<Found> rows = runner.queryWith(FOR_RENEWAL, renewal, this::found);
+                if (rows.stream().noneMatch(row -> row.isBehind(next))) {
+                    return rows;
+                }
             }
-            renewals.touch(update, valuesOf(next), next.beat());
-            return read();
+            return runner.queryAfter(Sql.of(update, valuesOf(next), next.beat()), select, this::found);
         });
     }
 
     /**
-     * The query sees the table as it was before the change, and so would show a row that another process has deleted meanwhile. The
-     * row of this lease therefore comes from the change.
+     * Changes and reads in one statement. If another session has changed or deleted the row meanwhile, it changes nothing, and shows
+     * the row as it was.
+     *
+     * <p>Beside a long transaction, PostgreSQL keeps each version of a row, and a usual query visits all of them. The latest is nearly
+     * always the last in the index. So this finds one row after the other by a backward scan that stops at its first match.
      */
-    private List<Found> renewOnPostgres(LeaseRow next) {
-        String sql = "WITH u AS (" + update
-                + " AND set_config('synchronous_commit', 'off', true) IS NOT NULL RETURNING " + COLUMNS + ") " + select
-                + " AND (supervisor_name <> ? OR beat >= ?) UNION ALL " + selecting(1, "u");
-        return renewals.query(sql, this::found, valuesOf(next), next.beat(), owner.key(), key, next.id(), next.beat());
+    private String renewalOnPostgres() {
+        String rows = "SELECT ctid AS place, " + COLUMNS + " FROM " + table + " WHERE cluster_name = ?";
+        String last = " ORDER BY supervisor_name DESC LIMIT 1";
+        return "WITH RECURSIVE l AS ((" + rows + last + ") UNION ALL SELECT n.* FROM l, LATERAL (" + rows
+                + " AND supervisor_name < l.supervisor_name" + last + ") n),"
+                + " u AS (" + update + " AND ctid = (SELECT place FROM l WHERE supervisor_name = ?)"
+                + " RETURNING " + COLUMNS + ")"
+                + " (" + selecting(0, table) + " WHERE cluster_name = ? AND supervisor_name BETWEEN ? AND ?" + last
+                + ")"
+                + " UNION ALL " + selecting(1, "l")
+                + " WHERE supervisor_name IS DISTINCT FROM (SELECT supervisor_name FROM u)"
+                + " UNION ALL " + selecting(1, "u");
     }
 
     private List<Object> valuesOf(LeaseRow row) {
         return List.of(row.beat(), row.endMillis(), LeaseColumns.textOf(row), key, row.id());
-    }
-
-    private List<Found> read() {
-        return renewals.query(select, this::found, owner.key(), key);
     }
 
     private Found found(ResultSet row, int number) throws SQLException {
@@ -151,11 +186,26 @@ public final class JdbcLeaseStore implements LeaseStore {
 
     @Override
     public boolean end(LeaseRow still) {
-        return changes.write("DELETE FROM " + table + Owner.WHERE + " AND beat = ?", key, still.id(), still.beat());
+        boolean ended =
+                runner.write("DELETE FROM " + table + Owner.WHERE + " AND beat = ?", key, still.id(), still.beat());
+        if (ended) {
+            quietly(() -> dialect.transactions()
+                    .rollBackTurnsOf(still.id(), checks::query, sql -> quietly(() -> checks.touch(sql))));
+        }
+        return ended;
+    }
+
+    /** The server ends such a transaction by itself when it has been idle for long enough. */
+    private static void quietly(Runnable rollback) {
+        try {
+            rollback.run();
+        } catch (RuntimeException e) {
+            LOGGER.debug("Cannot roll back a transaction whose lease has ended", e);
+        }
     }
 
     @Override
     public void withdraw(String id) {
-        changes.write("DELETE FROM " + table + Owner.WHERE, key, id);
+        runner.write("DELETE FROM " + table + Owner.WHERE, key, id);
     }
 }

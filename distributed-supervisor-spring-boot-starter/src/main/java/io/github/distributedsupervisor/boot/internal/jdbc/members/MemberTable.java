@@ -17,6 +17,7 @@ import java.util.Calendar;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TimeZone;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ public final class MemberTable {
     private static final Duration RUNNING = Duration.ofSeconds(10);
 
     private final Statements.Runner runner;
+    private final Statements.Runner frequent;
     private final Dialect dialect;
     private final String table;
     private final String now;
@@ -75,6 +77,7 @@ public final class MemberTable {
         this.process = (key == null ? UUID.randomUUID() + READS_11 : key + READS_11 + HAS_KEY) + schemaMark + suffix;
         this.ownName = hazelcastName + suffix;
         this.runner = statements.of(ConnectionPurpose.MEMBERSHIP, SECONDS);
+        this.frequent = statements.frequent(SECONDS);
         this.dialect = statements.dialect();
         this.table = tables.member();
         this.now = dialect.now();
@@ -84,7 +87,7 @@ public final class MemberTable {
 
     /** Renews the row of this member. Returns false if it had to be inserted. */
     public boolean announce(String address) {
-        if (runner.touch("UPDATE " + table + " SET seen_at = " + now + OWN, cluster, process)) {
+        if (runner.touch(renewal(), cluster, process)) {
             return true;
         }
         String sql = "INSERT INTO " + table + " (cluster_name, process_id, hazelcast_name, address, seen_at)"
@@ -92,6 +95,10 @@ public final class MemberTable {
                 + dialect.unlessPresent("cluster_name, process_id");
         runner.write(sql, cluster, process, ownName, address);
         return false;
+    }
+
+    private String renewal() {
+        return "UPDATE " + table + " SET seen_at = " + now + OWN;
     }
 
     /**
@@ -120,11 +127,34 @@ public final class MemberTable {
     /** The rows of the other members that this one could join, youngest first. None when its own row is gone, because
      * the table was replaced then. */
     public List<Row> others() {
-        String sql = "SELECT process_id, address, seen_at, " + now + " FROM " + table + OF_CLUSTER
-                + " AND hazelcast_name IN (?, ?) ORDER BY seen_at DESC";
-        List<Row> rows = new ArrayList<>(
-                runner.query(sql, (row, number) -> rowOf(row), cluster, hazelcastName, hazelcastName + OF_CLIENT));
-        return rows.removeIf(row -> row.process().equals(process)) ? rows : List.of();
+        return withoutOwn(runner.query(selecting(""), (row, number) -> rowOf(row), namesOfMembers()))
+                .orElse(List.of());
+    }
+
+    /**
+     * Renews the row of this member, and reads the {@link #others} as of just before. Empty if the database has no statement for both,
+     * or if the row is gone.
+     */
+    public Optional<List<Row>> renewAndRead() {
+        if (dialect != Dialect.POSTGRESQL) {
+            return Optional.empty();
+        }
+        String sql = "WITH u AS (" + renewal() + " RETURNING 1) " + selecting(" AND EXISTS (SELECT 1 FROM u)");
+        return withoutOwn(frequent.query(sql, (row, number) -> rowOf(row), cluster, process, namesOfMembers()));
+    }
+
+    private String selecting(String condition) {
+        return "SELECT process_id, address, seen_at, " + now + " FROM " + table + OF_CLUSTER
+                + " AND hazelcast_name IN (?, ?)" + condition + " ORDER BY seen_at DESC";
+    }
+
+    private List<String> namesOfMembers() {
+        return List.of(cluster, hazelcastName, hazelcastName + OF_CLIENT);
+    }
+
+    private Optional<List<Row>> withoutOwn(List<Row> all) {
+        List<Row> rows = new ArrayList<>(all);
+        return rows.removeIf(row -> row.process().equals(process)) ? Optional.of(rows) : Optional.empty();
     }
 
     /** A process that is no client. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,11 +169,33 @@ public final class MysqlDialect extends TransactionDialect {
 
     @Override
     public void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {
+        String label = label(turn, "GET_LOCK(#, 0)");
         if (turn.hasMethod()) {
-            Sql.execute(connection, "SET " + keep + ", " + withTime(limitIdling, Duration.ofSeconds(idleSeconds)));
+            Sql.execute(
+                    connection, "SET " + keep + ", " + withTime(limitIdling, Duration.ofSeconds(idleSeconds)) + label);
             OF_TURN.set(connection.setSavepoint(SAVEPOINT));
         } else {
-            Sql.execute(connection, "SET " + keep + ", " + withTime(limitAll, turn.lease()));
+            Sql.execute(connection, "SET " + keep + ", " + withTime(limitAll, turn.lease()) + label);
+        }
+    }
+
+    /** A session shows its {@link LeaseLabel} by a named lock that no other wants. Returns further assignments for a {@code SET}. */
+    private static String label(TurnWriter turn, String call) {
+        String lease = turn.shortLease();
+        return lease == null ? "" : ", @supervisor_label = " + call.replace("#", lockOf(lease, "CONNECTION_ID()"));
+    }
+
+    private static String lockOf(String lease, String session) {
+        return "CONCAT('" + LeaseLabel.of(lease) + "-', " + session + ")";
+    }
+
+    /** Each {@code KILL} asks for the holder again, because this process may have paused since its query. */
+    @Override
+    public void rollBackTurnsOf(String shortLease, Lookup server, Consumer<String> execute) {
+        String sessions = "SELECT id, command FROM information_schema.processlist WHERE IS_USED_LOCK("
+                + lockOf(shortLease, "id") + ") = id AND UPPER(COALESCE(info, '')) <> 'COMMIT'";
+        for (String id : server.pairs(Sql.of(sessions)).keySet()) {
+            execute.accept("KILL IS_USED_LOCK(" + lockOf(shortLease, id) + ")");
         }
     }
 
@@ -207,9 +230,9 @@ public final class MysqlDialect extends TransactionDialect {
     }
 
     @Override
-    public void restore(Connection connection) throws SQLException {
+    public void restore(Connection connection, TurnWriter turn) throws SQLException {
         OF_TURN.remove();
-        Sql.execute(connection, restore);
+        Sql.execute(connection, restore + label(turn, "RELEASE_LOCK(#), @supervisor_label = NULL"));
     }
 
     /** Counts the statements of the session, because only an administrator may ask about a transaction. */

@@ -103,8 +103,9 @@ public final class PostgresCommit {
 
     private static String sql(TurnWriter turn, List<String> changes, int counted) {
         StringJoiner all = new StringJoiner("; ", "", "; COMMIT");
-        all.add(PostgresDialect.limitsOf(turn) + ", " + check(turn.reachesDatabase(), OF_PLACE)
-                + (turn.hasMethod() ? ", " + check(PostgresDialect.IS_MARKED, OF_MARK) : ""));
+        all.add("SELECT " + check(turn.reachesDatabase(), OF_PLACE) + ", "
+                + (turn.hasMethod() ? check(PostgresDialect.IS_MARKED, OF_MARK) + ", " : "")
+                + PostgresDialect.limitsOf(turn));
         for (int i = 0; i < changes.size(); i++) {
             String count = " RETURNING 1) SELECT " + check("count(*) = ?", Integer.toString(i)) + " FROM changed";
             all.add(i < counted ? "WITH changed AS (" + changes.get(i) + count : changes.get(i));

@@ -9,6 +9,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Turns and messages on PostgreSQL. All settings end with the transaction, so a pooler may give the session to somebody else next. */
@@ -17,13 +20,29 @@ final class PostgresDialect extends TransactionDialect {
     /** A setting that ends with the transaction, so that a later one lacks it. */
     private static final String MARK = "distributed_supervisor.turn";
 
-    /** Whether the transaction is still that of the turn. */
-    static final String IS_MARKED = "current_setting('" + MARK + "', true) = 'on'";
+    /**
+     * Whether the transaction is still that of the turn. A {@link LeaseLabel} takes the place of the mark, which saves a statement. The
+     * method or a tracing agent may replace the name, so the odd millisecond of the limit counts too. This must come before {@link
+     * #limitsOf}.
+     */
+    static final String IS_MARKED = "(current_setting('idle_in_transaction_session_timeout') LIKE '%001ms'"
+            + " OR current_setting('application_name') LIKE '% " + LeaseLabel.BEGINNING + "%'"
+            + " OR current_setting('" + MARK + "', true) = 'on')";
+
+    /** A commit that is ended while it waits for the synchronous replica would count without it. */
+    private static final String END_SESSIONS =
+            "SELECT CAST(pid AS text), CAST(pg_terminate_backend(pid) AS text) FROM pg_stat_activity"
+                    + " WHERE application_name LIKE ? AND datname = current_database() AND state <> 'idle'"
+                    + " AND NOT (state = 'active' AND (query LIKE '%COMMIT' OR wait_event IS NOT DISTINCT FROM 'SyncRep'))"
+                    + " AND (pg_has_role(usesysid, 'USAGE') OR pg_has_role('pg_signal_backend', 'USAGE'))";
 
     /** Returns only a boolean, so that the driver sends it together with the next statement. */
-    private static final String LIMITS = "SELECT concat("
+    private static final String LIMITS = "concat("
             + "set_config('idle_in_transaction_session_timeout', '#', true), set_config('lock_timeout', '#', true), "
             + PostgresSettings.DURABILITY + ") IS NULL";
+
+    private static final int MOST_SECONDS = Integer.MAX_VALUE / 1_000;
+    private static final int MOST_BEGINNINGS = 100;
 
     private static final Map<Integer, String> ISOLATIONS = Map.of(
             Connection.TRANSACTION_READ_UNCOMMITTED, "SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED",
@@ -32,6 +51,24 @@ final class PostgresDialect extends TransactionDialect {
             Connection.TRANSACTION_SERIALIZABLE, "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
 
     private final PostgresCommit joinedCommits = new PostgresCommit();
+
+    /** Emptied when it is full, because the ids of leases and the names of connections have no bound. */
+    private final Map<Beginning, String> beginnings = new ConcurrentHashMap<>();
+
+    private volatile boolean hasNamelessSessions;
+
+    /** All that the first statements of a turn depend on. */
+    private record Beginning(int idleSeconds, @Nullable String lease, String applicationName) {
+
+        String sql(boolean limitsTcp) {
+            long millis = Math.min(MOST_SECONDS, idleSeconds) * 1_000L;
+            String mark = lease == null
+                    ? MARK + " = 'on'"
+                    : "application_name = '" + LeaseLabel.after(applicationName, lease) + "'";
+            return "SET LOCAL " + mark + "; SET LOCAL idle_in_transaction_session_timeout = " + (millis + 1)
+                    + (limitsTcp ? "; SET LOCAL tcp_user_timeout = " + millis : "");
+        }
+    }
 
     @Override
     public String identity() {
@@ -71,13 +108,15 @@ final class PostgresDialect extends TransactionDialect {
     @Override
     public void begin(Connection connection, TurnWriter turn, int idleSeconds) throws SQLException {
         if (turn.hasMethod()) {
-            String sql = turn.texts().get(idleSeconds);
+            String lease = turn.shortLease();
+            Beginning beginning = new Beginning(idleSeconds, lease, lease == null ? "" : applicationNameOf(connection));
+            String sql = beginnings.get(beginning);
             if (sql == null) { // the driver parses the version each time
-                long millis = Math.min(Integer.MAX_VALUE, idleSeconds * 1_000L);
-                boolean limitsTcp = connection.getMetaData().getDatabaseMajorVersion() >= 12;
-                sql = "SET LOCAL " + MARK + " = 'on'; SET LOCAL idle_in_transaction_session_timeout = " + millis
-                        + (limitsTcp ? "; SET LOCAL tcp_user_timeout = " + millis : "");
-                turn.texts().put(idleSeconds, sql);
+                sql = beginning.sql(connection.getMetaData().getDatabaseMajorVersion() >= 12);
+                if (beginnings.size() >= MOST_BEGINNINGS) {
+                    beginnings.clear();
+                }
+                beginnings.put(beginning, sql);
             }
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 statement.execute();
@@ -85,7 +124,21 @@ final class PostgresDialect extends TransactionDialect {
         }
     }
 
-    /** The beginning of a query that gives the last statements and the commit their limits. */
+    /** The driver knows it. Behind PgBouncer, it only learns it when the first label has ended. */
+    private String applicationNameOf(Connection connection) throws SQLException {
+        String known = Objects.requireNonNullElse(connection.getClientInfo("ApplicationName"), "");
+        if (!known.isEmpty() || hasNamelessSessions) {
+            return known;
+        }
+        try (Statement statement = connection.createStatement();
+                ResultSet answer = statement.executeQuery("SHOW application_name")) {
+            String name = answer.next() ? answer.getString(1) : "";
+            hasNamelessSessions = name.isEmpty();
+            return name;
+        }
+    }
+
+    /** The last column of a query that gives the last statements and the commit their limits. */
     static String limitsOf(TurnWriter turn) {
         return LIMITS.replace("#", Long.toString(turn.lease().toMillis()));
     }
@@ -108,16 +161,16 @@ final class PostgresDialect extends TransactionDialect {
         }
         String sql = turn.text(
                 texts,
-                () -> limitsOf(turn) + ", " + IS_MARKED + ", " + turn.reachesDatabase() + "; "
+                () -> "SELECT " + IS_MARKED + ", " + turn.reachesDatabase() + ", " + limitsOf(turn) + "; "
                         + String.join("; ", texts));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             turn.bind(statement, values);
             statement.execute();
             ResultSet checks = statement.getResultSet();
-            if (!checks.next() || (turn.hasMethod() && !checks.getBoolean(2))) {
+            if (!checks.next() || (turn.hasMethod() && !checks.getBoolean(1))) {
                 throw new BrokenTransactionException(child);
             }
-            if (!checks.getBoolean(3)) {
+            if (!checks.getBoolean(2)) {
                 turn.requireDatabase(connection, child);
             }
             List<Integer> counts = new ArrayList<>();
@@ -132,6 +185,11 @@ final class PostgresDialect extends TransactionDialect {
     @Override
     public void confirm(Connection connection) throws SQLException {
         SqlFailure.requireReplicated(connection.getWarnings());
+    }
+
+    @Override
+    public void rollBackTurnsOf(String shortLease, Lookup server, Consumer<String> execute) {
+        server.pairs(Sql.of(END_SESSIONS, "% " + LeaseLabel.of(shortLease)));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
@@ -97,7 +98,10 @@ public abstract sealed class TransactionDialect permits PostgresDialect, MysqlDi
     public void confirm(Connection connection) throws SQLException {}
 
     /** See {@code TurnStatements.restore}. */
-    public void restore(Connection connection) throws SQLException {}
+    public void restore(Connection connection, TurnWriter turn) throws SQLException {}
+
+    /** Ends the sessions whose open transactions have the {@link LeaseLabel} of this lease, unless they are committing. Needs no right for those of the same user. */
+    public void rollBackTurnsOf(String shortLease, Lookup server, Consumer<String> execute) {}
 
     /** What {@link #hasWritten} must know of the beginning of a transaction; null for nothing. */
     public @Nullable Long writesSoFar(Connection connection) throws SQLException {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What a dialect needs from a turn, to add its statements to the transaction of the application. */
 public interface TurnWriter {
@@ -15,6 +16,10 @@ public interface TurnWriter {
     boolean hasMethod();
 
     Duration lease();
+
+    /** The id of the short lease that holds the child, for a {@link LeaseLabel}; null if none does. */
+    @Nullable
+    String shortLease();
 
     /** The statements that were built so far. */
     Map<Object, String> texts();

@@ -30,21 +30,32 @@ import org.springframework.dao.DataAccessException;
  * The statements that the library adds to a transaction of the application.
  *
  * @param hasMethod whether code of the application runs in that transaction
+ * @param shortLease see {@link TurnWriter#shortLease}
  * @param texts the statements that were built so far
  */
 public record RowInTransaction(
-        OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod, Map<Object, String> texts)
+        OwnedRowWrites writes,
+        TablePlace place,
+        Duration lease,
+        boolean hasMethod,
+        @Nullable String shortLease,
+        Map<Object, String> texts)
         implements TurnStatements, TurnWriter {
 
     private static final String AS_CONFIRMED = " AND incarnation = ? AND revision = ?";
 
     public RowInTransaction(OwnedRowWrites writes, TablePlace place, Duration lease, boolean hasMethod) {
-        this(writes, place, lease, hasMethod, new ConcurrentHashMap<>());
+        this(writes, place, lease, hasMethod, null, new ConcurrentHashMap<>());
     }
 
     @Override
     public TurnStatements withoutMethod() {
-        return new RowInTransaction(writes, place, lease, false, texts);
+        return new RowInTransaction(writes, place, lease, false, shortLease, texts);
+    }
+
+    @Override
+    public TurnStatements under(String id) {
+        return new RowInTransaction(writes, place, lease, hasMethod, id, texts);
     }
 
     @Override
@@ -187,6 +198,6 @@ public record RowInTransaction(
 
     @Override
     public void restore(Connection connection) throws SQLException {
-        place.dialect.restore(connection);
+        place.dialect.restore(connection, this);
     }
 }

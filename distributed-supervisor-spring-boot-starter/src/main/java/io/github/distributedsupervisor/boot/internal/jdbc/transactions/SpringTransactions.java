@@ -105,6 +105,11 @@ public record SpringTransactions(
         }
 
         @Override
+        public Transaction begin(String child, String shortLease) {
+            return new OfSpring(definition, found, owner, rows.under(shortLease), outside).begin(child);
+        }
+
+        @Override
         public @Nullable Object call(Child child, Code withAdvice, Transactions.Scope scope) throws Throwable {
             TransactionalMethods.Found method = Objects.requireNonNull(found);
             if (child instanceof DurableListener.Target listener) {

@@ -31,6 +31,11 @@ public interface TurnStatements {
         return this;
     }
 
+    /** For a transaction that the end of this short lease may roll back. */
+    default TurnStatements under(String shortLease) {
+        return this;
+    }
+
     default void begin(Connection connection, int idleSeconds) throws SQLException {}
 
     /**

@@ -109,8 +109,7 @@ final class Presence implements DiscoveryService {
     private void awaitProofs() {
         long end = System.nanoTime() + LiveMembers.RENEWED_WITHIN.toNanos();
         while (true) {
-            renew();
-            read();
+            see(renewThenRead());
             if (!(members.anyUnproven() || members.anyUnaware() || clients.anyUnaware())
                     || System.nanoTime() - end > 0) {
                 return;
@@ -142,8 +141,8 @@ final class Presence implements DiscoveryService {
             return Set.of();
         }
         try {
-            renew();
-            List<MemberTable.Row> rows = read();
+            List<MemberTable.Row> rows = table.renewAndRead().orElseGet(this::renewThenRead);
+            see(rows);
             if (failing) {
                 LOGGER.info("The database has the address {} of this member again", address);
             }
@@ -170,15 +169,15 @@ final class Presence implements DiscoveryService {
         }
     }
 
-    private void renew() {
+    private List<MemberTable.Row> renewThenRead() {
         if (!table.announce(address)) {
             members.forget();
             clients.forget();
         }
+        return table.others();
     }
 
-    private List<MemberTable.Row> read() {
-        List<MemberTable.Row> rows = table.others();
+    private void see(List<MemberTable.Row> rows) {
         clients.see(rows.stream().filter(MemberTable.Row::isClient).toList());
         List<String> notRenewed =
                 members.see(rows.stream().filter(row -> !row.isClient()).toList());
@@ -196,7 +195,6 @@ final class Presence implements DiscoveryService {
         }
         others = nodesAt(members.joinable());
         withClients = searched(members.mergeable(), clients.mergeable());
-        return rows;
     }
 
     /** A laptop that changes its network loses the address in the rows of its nodes. They meet over loopback then. */
