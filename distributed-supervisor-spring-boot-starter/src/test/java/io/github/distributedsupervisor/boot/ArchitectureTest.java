@@ -82,6 +82,8 @@ class ArchitectureTest {
             "Group",
             "GroupRules",
             "GroupStore",
+            "LeaseRow",
+            "LeaseStore",
             "LockFiles",
             "NodeCondition",
             "OpenPort",
