@@ -680,7 +680,14 @@ final class Channel {
 
     private void finishLate(List<Pending> all) {
         for (Pending pending : all) {
-            finish(pending, null, ChannelFailures.late(name, pending, full, delay.delay()));
+            // without the database, the host of such a child returns its calls and cannot tell why
+            boolean byOutage =
+                    mayBeLeased && delay.equals(Whereabouts.Found.ON_ITS_WAY) && channels.whereabouts.databaseFails();
+            finish(
+                    pending,
+                    null,
+                    ChannelFailures.late(
+                            name, pending, full, byOutage ? "this node does not reach the database" : delay.delay()));
         }
     }
 }
