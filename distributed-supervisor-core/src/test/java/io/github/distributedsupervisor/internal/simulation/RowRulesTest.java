@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +61,56 @@ class RowRulesTest {
             script.add(added);
             script.run(2 * TOLERANCE);
             assertThat(script.last().node()).isNotSameAs(host);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WAIT_AFTER_DROP", "WAIT_FOR_HOST"})
+    void workerOfADroppedNodeStartsOnlyAfterItsLease(Mitigation rule) {
+        needs(rule, "two instances", script -> {
+            script.simulation.leases = List.of(Simulation.LONGEST_LEASE);
+            SimulatedNode host = script.add();
+            SimulatedNode other = script.add();
+            script.startAwake(host);
+
+            script.database.cutOff(host);
+            script.isolate(host);
+            script.run(TOLERANCE);
+
+            assertThat(script.last().node()).isSameAs(other);
+        });
+    }
+
+    @Test
+    void successorContinuesFromACheckpointThatOnlyTheMapHas() {
+        needs(Mitigation.ENTRY_AHEAD, "the state", script -> {
+            SimulatedNode host = script.add();
+            SimulatedNode other = script.add();
+            script.startAwake(host);
+            script.database.cutOff(host);
+            byte[] state = ByteBuffer.allocate(Long.BYTES).putLong(1_000_000).array();
+            var unused = host.host().changeIfRunning(NAME, own -> own.checkpointed(state));
+            script.simulation.await(() -> Arrays.equals(other.store().read(NAME).state(), state));
+
+            script.simulation.end(host, 0);
+            script.run(TOLERANCE);
+
+            assertThat(script.last().node()).isSameAs(other);
+            assertThat(script.last().handled()).as("the state").isGreaterThanOrEqualTo(1_000_000);
+        });
+    }
+
+    @Test
+    void newClusterFindsTheChildrenThatWereAwake() {
+        needs(Mitigation.REPAIR, "the host", script -> {
+            SimulatedNode first = script.add();
+            script.startAwake(first);
+            script.simulation.end(first, 0);
+
+            SimulatedNode next = script.add();
+            script.run(2 * TOLERANCE);
+
+            assertThat(script.last().node()).as("the host").isSameAs(next);
         });
     }
 
@@ -199,7 +251,7 @@ class RowRulesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TAKE_LEAPS", "ROW_CONFIRMS"})
+    @EnumSource(names = {"TAKE_LEAPS", "ROW_CONFIRMS", "SAVE_COVERS"})
     void changeOfAFormerHostFailsAfterATake(Mitigation rule) {
         needs(rule, "confirmed", script -> {
             SimulatedNode node = script.add();

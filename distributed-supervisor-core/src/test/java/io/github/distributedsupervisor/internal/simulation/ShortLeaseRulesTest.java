@@ -5,6 +5,7 @@ import static io.github.distributedsupervisor.internal.simulation.RowScript.LEAS
 import static io.github.distributedsupervisor.internal.simulation.RowScript.TOLERANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.cluster.database.ShortLeaseTimes;
 import io.github.distributedsupervisor.internal.placement.decisions.DirectRules;
 import io.github.distributedsupervisor.internal.records.Group;
@@ -234,6 +235,40 @@ class ShortLeaseRulesTest {
         script.database.failing = false;
 
         assertThat(answer(script, nodes.get(1), Kind.PLAIN)).isLessThan(TIMES.endMillis());
+    }
+
+    @Test
+    void callGetsTheCauseWhenNoNodeHasTheDatabase() {
+        RowScript script = new RowScript();
+        List<SimulatedNode> nodes = hostAndOther(script);
+        script.database.failing = true;
+        script.run(TIMES.lengthMillis());
+
+        List<Call> calls =
+                nodes.stream().map(node -> send(script, node, Kind.PLAIN)).toList();
+        script.simulation.await(() -> calls.stream().allMatch(call -> call.result != null));
+
+        assertThat(calls)
+                .allSatisfy(call -> assertThat(call.result)
+                        .isInstanceOf(ChildUnavailableException.class)
+                        .asString()
+                        .contains("database"));
+    }
+
+    @Test
+    void ofTwoProcessesThatFindAnEntityFreeOneTakesIt() {
+        needs(Mitigation.TAKE_AS_READ, "two instances", script -> {
+            script.add();
+            List<SimulatedNode> standbys = List.of(addStandby(script), addStandby(script));
+
+            for (int round = 0; round < 5; round++) {
+                List<Call> calls = standbys.stream()
+                        .map(node -> send(script, node, Kind.PLAIN))
+                        .toList();
+                script.simulation.await(() -> calls.stream().allMatch(Call::isAnswered));
+                script.run(LEASE / 2); // it falls asleep
+            }
+        });
     }
 
     @Test

@@ -166,6 +166,7 @@ class SimulationTest {
     @ParameterizedTest
     @MethodSource("rulesWithSeeds")
     void findsFailureWithoutMitigation(Mitigation mitigation) {
+        assumeTrue(ONE_MODE == null || mitigation.mode.name().equals(ONE_MODE));
         long listed = Objects.requireNonNull(mitigation.seed);
         long from = listed < 0 ? -ENOUGH : 0;
         List<Long> found = isBrokenWithout(mitigation, listed)

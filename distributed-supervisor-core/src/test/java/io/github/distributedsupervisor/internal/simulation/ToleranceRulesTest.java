@@ -202,6 +202,19 @@ class ToleranceRulesTest {
     }
 
     @Test
+    void rowShowsARunBeforeItBegins() {
+        needs(Mitigation.RUN_ANNOUNCED, "two instances", script -> {
+            SimulatedNode host = script.add();
+            addStandby(script);
+            startJob(script, host, 3 * TOLERANCE);
+            awaitRun(script);
+
+            script.database.cutOff(host);
+            script.run(SHORT_WAIT);
+        });
+    }
+
+    @Test
     void jobLeavesANodeThatAloneHasLostTheDatabase() {
         RowScript script = new RowScript();
         SimulatedNode host = script.add();

@@ -117,16 +117,6 @@ class TransactionRulesTest {
         assertThat(play.instance().node()).isNotSameAs(host);
     }
 
-    @Test
-    void callGetsTheCauseWhenNoNodeHasTheDatabase() {
-        Play play = new Play();
-
-        play.simulation.nodes().forEach(play.simulation.database::cutOff);
-        play.simulation.runFor(Simulation.LEASE.toMillis());
-
-        assertThat(play.replyOf(play.instance().node()).toString()).contains("has executed nothing");
-    }
-
     enum AfterRestore {
         NOTHING,
         CALL,
