@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets the simulation call a child through its channel, as a thread of the application does. */
 public record Caller(Channels channels, UUID sender, long thread) {
 
-    /** @param once null for a plain call */
+    /** Sends a call, which is a plain one if it has no {@link OnceMethod}. */
     public void call(
             String name,
             Payload call,

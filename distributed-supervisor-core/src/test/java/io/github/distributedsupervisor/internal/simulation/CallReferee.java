@@ -90,7 +90,7 @@ final class CallReferee {
         }
         call.firstRunAt = call.firstRunAt < 0 ? now : call.firstRunAt;
         turns.add(new Turn((int) before, call));
-        return turns.size() - 1;
+        return turns.size() - 1L;
     }
 
     private boolean mayHaveExpired(Call call) {

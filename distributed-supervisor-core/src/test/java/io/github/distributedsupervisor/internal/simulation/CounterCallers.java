@@ -29,6 +29,7 @@ final class CounterCallers {
     static final long TIMEOUT = 5_000;
     private static final long RESEND = 200;
     private static final int MOST_ROUNDS = 6;
+    private static final List<CallReferee.Kind> KINDS = List.of(CallReferee.Kind.values());
     private static final OnceMethod ONCE =
             OnceMethod.allOf(CounterProcess.Calls.class).get("once(long)");
 
@@ -49,7 +50,7 @@ final class CounterCallers {
             if (simulation.elapsed() < until) {
                 SimulatedNode node = simulation.anyNode();
                 for (long i = simulation.between(1, 3); i > 0 && node != null && node.isReady(); i--) {
-                    call(node, CallReferee.Kind.values()[simulation.random.nextInt(3)], simulation.between(0, 1));
+                    call(node, KINDS.get(simulation.random.nextInt(KINDS.size())), simulation.between(0, 1));
                 }
                 callAtRandom(until);
             }
@@ -122,8 +123,8 @@ final class CounterCallers {
             replyTo.accept(Reply.Refused.NOT_HERE);
         } else {
             CompletableFuture<Reply> reply = new CompletableFuture<>();
-            var told = reply.thenAccept(replyTo);
-            var sent = arrival.thenRun(() -> carry(
+            var unusedReply = reply.thenAccept(replyTo);
+            var unused = arrival.thenRun(() -> carry(
                     from,
                     to,
                     host -> host.host()
