@@ -186,6 +186,23 @@ public interface ChildContext {
     Watch watchPrefix(String prefix, Collection<String> known, Consumer<? super PresenceChange> listener);
 
     /**
+     * Subscribes to a topic, and hands its messages to this child between its calls. The handlers can change the state, and an
+     * exception from one is a crash. The subscription keeps the child awake, and ends with this instance. So subscribe in {@link
+     * Child#onStart}, and then load what the child may have missed while it did not run.
+     *
+     * <p>This method waits until all nodes know of the subscription, at most two seconds.
+     *
+     * @param topic from {@link DistributedSupervisor#topic}
+     * @param onMessage gets each message
+     * @param onMissed runs when messages may have been missed. Later messages follow it
+     * @param <T> the type of the messages
+     * @return cancels the subscription
+     * @throws IllegalStateException when this is not called on the child's own thread, or by an entity after its start
+     * @since 0.8.0
+     */
+    <T> Consumption subscribe(Topic<T> topic, Consumer<? super T> onMessage, Runnable onMissed);
+
+    /**
      * Runs {@link Child#onSchedule} once, after some time. Unlike a {@linkplain #schedule timer}, a reminder belongs to
      * the name of this child: it survives restarts and moves and, with a database, a stop of all nodes. It
      * also wakes a sleeping child.

@@ -405,6 +405,17 @@ public interface DistributedSupervisor extends AutoCloseable {
     DurableEvents events();
 
     /**
+     * Returns a topic, which brings each message to all its subscribers on all nodes. It needs no declaration and no database.
+     *
+     * @param name any text of 1 to 200 characters
+     * @param type the class or interface of the messages
+     * @param <T> that type
+     * @return the topic
+     * @since 0.8.0
+     */
+    <T> Topic<T> topic(String name, Class<T> type);
+
+    /**
      * Like {@link #entity(String, String, Class)}, but calls only an {@linkplain ChildRef#existing existing} child.
      *
      * @param type the type of the child

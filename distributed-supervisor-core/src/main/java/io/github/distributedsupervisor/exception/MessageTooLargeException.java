@@ -21,8 +21,12 @@ public final class MessageTooLargeException extends InvalidMessageException {
      * @param limit how many are allowed
      */
     public MessageTooLargeException(String what, String child, long size, long limit) {
+        this(size, limit, what + " of child '" + child + "'", child);
+    }
+
+    private MessageTooLargeException(long size, long limit, String subject, String child) {
         super(
-                what + " of child '" + child + "': " + size + " bytes" + (size - limit >= 1 << 20 ? " or more" : "")
+                subject + ": " + size + " bytes" + (size - limit >= 1 << 20 ? " or more" : "")
                         + ", but at most " + limit
                         + " are allowed; store large data elsewhere and send a reference to it, or raise the limit"
                         + " (max-message-size, or max-state-size for a state)",
@@ -33,7 +37,20 @@ public final class MessageTooLargeException extends InvalidMessageException {
     }
 
     /**
-     * The child that the data belongs to.
+     * Creates an exception for the message of a topic.
+     *
+     * @param topic the name of the topic
+     * @param size how many bytes the message has
+     * @param limit how many are allowed
+     * @return the exception
+     * @since 0.8.0
+     */
+    public static MessageTooLargeException ofTopic(String topic, long size, long limit) {
+        return new MessageTooLargeException(size, limit, "a message to the topic '" + topic + "'", topic);
+    }
+
+    /**
+     * The child or the topic that the data belongs to.
      *
      * @return the name
      */

@@ -30,16 +30,18 @@ public final class StreamEndedException extends SupervisorException {
         TERMINATED,
         /** The child's node may no longer run it. */
         LEASE_LOST,
-        /** The child or its node does not answer. */
+        /** The child or its node does not answer. For a topic, a node was lost or out of reach. */
         UNREACHABLE,
-        /** The state of a durable child could not be saved. */
+        /** The state of a durable child could not be saved. For a topic, the commit of a publisher is unknown. */
         NOT_SAVED,
         /** The subscriber has not kept up with a shared source. */
         TOO_SLOW,
         /** A node has too many streams, or no memory left for them. */
         OVERLOADED,
         /** The subscriber's own node shuts down. */
-        CLOSED
+        CLOSED,
+        /** A message of a topic cannot be decoded, or is not of the subscriber's type. */
+        UNREADABLE
     }
 
     /**

@@ -344,6 +344,22 @@ public interface SupervisorOperations {
     PresenceCounts presence();
 
     /**
+     * Counts the topics, subscribers and messages of this node, without asking other nodes.
+     *
+     * @return the current numbers
+     * @since 0.8.0
+     */
+    TopicStatistics localTopics();
+
+    /**
+     * Counts the topics, subscribers and messages of each node. Nodes that do not answer in time or know no topics are left out.
+     *
+     * @return the current numbers by the ids of the nodes
+     * @since 0.8.0
+     */
+    Map<String, TopicStatistics> topics();
+
+    /**
      * The backlog and the failures of durable messages.
      *
      * @return the operations on them

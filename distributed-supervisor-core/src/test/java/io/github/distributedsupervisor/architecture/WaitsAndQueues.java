@@ -15,6 +15,8 @@ final class WaitsAndQueues {
             "WAITS",
             "Waits", // the confirmation of a checkpoint: 30 s, or until the child is fenced
             "DefaultOperations", // a declared child that is to be paused: 10 s
+            "NamedTopic", // the other nodes to confirm a subscription: 2 s
+            "PublishingInstance", // the last messages of a stopped child to arrive: 1 s
             "NodeQuestions", // the answers of other nodes: 2 s
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
             "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
@@ -25,7 +27,7 @@ final class WaitsAndQueues {
             "ManyRecords", // a query or a large record: Hazelcast's call timeout for a silent member
             "Messenger", // an answer: the timeout of the call
             // joining: 2 s for the nodes, 2 s for the lease; leaving: 1 s for the nodes,
-            // drain-timeout (twice on a node that decides nothing), 5 s for the store, 2 s for unsent casts;
+            // drain-timeout (twice on a node that decides nothing), 5 s for the store, 2 s each for casts and topics;
             // another drain: as long as that
             "NodeRuntime",
             "Registry", // measuring the map, on a thread for reads: Hazelcast's call timeout
@@ -58,6 +60,7 @@ final class WaitsAndQueues {
             "ChildThread", // a few commands of the supervisor
             "ChildTimers", // one entry for each timer
             "CollectionForms", // makes the queues that a message or state contains
+            "Doubts", // the objects of one state, while it is searched
             "ElasticExecutor", // one entry for each child without a free thread
             "EventDispatcher", // see ListenerQueue
             "EventRing", // 51,000 unwritten events by default, 8 to 77 MB; the oldest are dropped
@@ -70,6 +73,8 @@ final class WaitsAndQueues {
             "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused
             "Outbox", // the messages of the channels, for a moment: 256 KB gather, and then they leave
+            "Outgoing", // a quarter of mailbox.max-memory for all other nodes; the largest topics are dropped
+            "TurnPublications", // what the open turns publish, and what waits up to 30 s for a save
             "OrderedReader", // one batch: 50 small messages, or a large one
             "ReadyEvents", // two batches each of new events and of retries
             "FairShareGate", // one entry for each instance that waits, or two pages of receivers of each type

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.PresenceChange;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.Topic;
 import io.github.distributedsupervisor.internal.calls.content.Envelope.Kind;
 import io.github.distributedsupervisor.internal.turn.hosting.ReflectiveChildFactory;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -224,6 +225,20 @@ public final class ChildProbe<C extends Child> {
      */
     public List<Object> publishedEvents() {
         return lone().messages.published();
+    }
+
+    /**
+     * Returns a topic as the child gets it from {@code context.supervisor()}. The test can publish to it, and subscribe to what
+     * the child publishes. Messages arrive before {@code publish}, or the call that causes them, returns.
+     *
+     * @param name the name of the topic
+     * @param messages the type of its messages
+     * @param <T> that type
+     * @return the topic
+     * @since 0.8.0
+     */
+    public <T> Topic<T> topic(String name, Class<T> messages) {
+        return lone().messages.topic(name, messages);
     }
 
     /**

@@ -17,9 +17,11 @@ import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.topics.Topics;
 import io.github.distributedsupervisor.test.internal.caller.CallerState;
 import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
+import io.github.distributedsupervisor.test.internal.probe.TestThread;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
 import java.time.Instant;
@@ -38,6 +40,11 @@ final class LocalNode implements LocalSending {
     final NodePlan plan;
     final CallerTransactions callers;
     final LocalPresence presence;
+    final Topics topics;
+
+    /** Calls the subscribers of topics. Like those of beans, it outlasts the tests. */
+    final TestThread subscribers;
+
     final Queue<Sent> sent = new ConcurrentLinkedQueue<>();
     private final Application application;
     private final ChildTypes types;
@@ -92,6 +99,15 @@ final class LocalNode implements LocalSending {
         this.table = new MemoryMessages(rows, application.ofSenders(), application.policies(), null, 1);
         this.callers = new CallerTransactions(ThreadTransaction.load(), types, type -> false);
         this.presence = new LocalPresence(this, events, supervisor);
+        this.subscribers = threads.newThread(() -> {});
+        this.topics = new Topics(new Topics.Parts(
+                Topics.Nodes.ALONE,
+                plan.codec(),
+                plan.calls().contexts(),
+                callers.thread(),
+                subscribers,
+                Time.SYSTEM,
+                settings));
     }
 
     synchronized LocalDelivery delivery() {

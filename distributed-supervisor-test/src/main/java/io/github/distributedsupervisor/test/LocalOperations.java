@@ -44,6 +44,7 @@ import io.github.distributedsupervisor.operations.SpecDifference;
 import io.github.distributedsupervisor.operations.StuckChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
+import io.github.distributedsupervisor.operations.TopicStatistics;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -251,6 +252,16 @@ record LocalOperations(LocalSupervisor supervisor, LocalNode node) implements Su
     @Override
     public Map<String, OpenStreams> streams() {
         return Map.of(NODE.id(), localStreams());
+    }
+
+    @Override
+    public TopicStatistics localTopics() {
+        return node.topics.statistics();
+    }
+
+    @Override
+    public Map<String, TopicStatistics> topics() {
+        return Map.of(NODE.id(), localTopics());
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.Registration;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Topic;
 import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.exception.ChildAlreadyStartedException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
@@ -26,6 +27,7 @@ import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.placement.SameArguments;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
+import io.github.distributedsupervisor.internal.topics.NamedTopic;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
 import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
@@ -235,6 +237,11 @@ final class LocalSupervisor implements DistributedSupervisor, WatchSource {
     @Override
     public Flow.Publisher<Supplier<List<PresenceChange>>> changesOf(Wanted wanted) {
         return node.presence.presences.changesOf(wanted);
+    }
+
+    @Override
+    public <T> Topic<T> topic(String name, Class<T> type) {
+        return NamedTopic.of(name, type, () -> node.topics);
     }
 
     @Override

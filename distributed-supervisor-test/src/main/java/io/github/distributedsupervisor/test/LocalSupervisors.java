@@ -68,6 +68,7 @@ final class LocalSupervisors
                 TurnThread::run,
                 () -> nodes.forEach(node -> {
                     node.presence.runAll();
+                    node.subscribers.runAll();
                     node.used().ifPresent(children -> children.pass(Duration.ZERO));
                 }));
     }

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.test;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Topic;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
@@ -17,6 +18,8 @@ import io.github.distributedsupervisor.internal.host.HostedChild;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.topics.NamedTopic;
+import io.github.distributedsupervisor.internal.topics.Topics;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.test.internal.transactions.MemoryMessages;
 import io.github.distributedsupervisor.test.internal.transactions.MessageRows;
@@ -63,6 +66,7 @@ final class ProbedMessages implements LocalSending {
     private final Class<?> ofChild;
     private final Supplier<ProbedLife> life;
     private final ChildTypes types;
+    private final Topics topics;
 
     ProbedMessages(
             DefaultCodec codec, CallerContexts contexts, Time time, Class<?> ofChild, Supplier<ProbedLife> life) {
@@ -73,6 +77,21 @@ final class ProbedMessages implements LocalSending {
         this.life = life;
         this.types = new ChildTypes(Map.of(), Map.of(), codec, SizeLimits.NONE, null);
         types.listenerSelection = event -> List.of(ANY_LISTENER);
+        this.topics = new Topics(new Topics.Parts(
+                Topics.Nodes.ALONE,
+                codec,
+                contexts,
+                () -> null,
+                task -> {
+                    life.get().thread.execute(task);
+                    life.get().thread.runAll();
+                },
+                time,
+                ProbedNode.SETTINGS));
+    }
+
+    <T> Topic<T> topic(String name, Class<T> type) {
+        return NamedTopic.of(name, type, () -> topics);
     }
 
     private static MemoryMessages tableOf(MessageRows rows) {
@@ -101,7 +120,7 @@ final class ProbedMessages implements LocalSending {
         return List.copyOf(sent);
     }
 
-    /** A supervisor that has nothing but {@code messages()} and {@code events()}. */
+    /** A supervisor that has nothing but {@code topic}, and for a transactional child {@code messages()} and {@code events()}. */
     DistributedSupervisor supervisor() {
         boolean sends = ChildClass.of(ofChild).transactional();
         return (DistributedSupervisor) Proxy.newProxyInstance(
@@ -110,6 +129,9 @@ final class ProbedMessages implements LocalSending {
                 (proxy, method, arguments) -> {
                     if (method.getDeclaringClass() == WatchSource.class) {
                         return method.invoke(watches, arguments);
+                    }
+                    if (method.getName().equals("topic")) {
+                        return topic((String) arguments[0], (Class<?>) arguments[1]);
                     }
                     if (sends && method.getName().equals("messages")) {
                         return MessageSender.of(this);

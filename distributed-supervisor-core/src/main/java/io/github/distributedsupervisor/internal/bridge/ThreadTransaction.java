@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.bridge;
 
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the application's transaction on the current thread. The starter registers an implementation as a service. */
@@ -16,4 +17,12 @@ public interface ThreadTransaction {
     /** The name of the transaction, which can be empty. Null if there is none, it only reads, or it has committed. */
     @Nullable
     String writingTransaction();
+
+    /**
+     * Tells how the transaction has ended, or that it has gone back to an earlier savepoint. Returns false, and tells nothing,
+     * if there is none or it has committed.
+     */
+    default boolean whenCompleted(Consumer<CommitOutcome> listener) {
+        return false;
+    }
 }

@@ -17,6 +17,12 @@ public record TransactionOfTest(String name, ThreadTransaction joined) {
         return CURRENT::remove;
     }
 
+    /** Whether the transaction with this name is that of the test, which never commits. */
+    public static boolean isOfTest(@Nullable String ofThread) {
+        TransactionOfTest test = CURRENT.get();
+        return test != null && test.name.equals(ofThread);
+    }
+
     /** The name of the application's transaction, given that of the thread; null for none. */
     public static @Nullable String ofApplication(@Nullable String ofThread) {
         TransactionOfTest test = ofThread == null ? null : CURRENT.get();

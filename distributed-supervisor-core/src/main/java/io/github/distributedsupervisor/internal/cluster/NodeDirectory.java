@@ -206,6 +206,16 @@ public class NodeDirectory {
         return client;
     }
 
+    /** The other processes that have the role of a client. */
+    public Set<String> clients() {
+        return partitions.clients();
+    }
+
+    /** Whether a member has said that it does not run this supervisor. */
+    public boolean hasNoSupervisor(String member) {
+        return known.isNoneAt(member);
+    }
+
     public boolean isMemberOrClient(String id) {
         return isMember(id) || partitions.clients().contains(id);
     }

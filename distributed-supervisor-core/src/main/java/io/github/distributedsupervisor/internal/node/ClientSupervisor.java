@@ -13,12 +13,14 @@ import io.github.distributedsupervisor.PresenceChange;
 import io.github.distributedsupervisor.Registration;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Topic;
 import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.topics.NamedTopic;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
@@ -108,6 +110,11 @@ final class ClientSupervisor implements DistributedSupervisor {
     @Override
     public DurableMessages messages() {
         return MessageSender.of(sender.orElse(null));
+    }
+
+    @Override
+    public <T> Topic<T> topic(String name, Class<T> type) {
+        return NamedTopic.of(name, type, () -> joined().parts.topics());
     }
 
     @Override

@@ -49,6 +49,7 @@ import io.github.distributedsupervisor.operations.SpecDifference;
 import io.github.distributedsupervisor.operations.StuckChild;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
+import io.github.distributedsupervisor.operations.TopicStatistics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -451,7 +452,17 @@ final class DefaultOperations
 
     @Override
     public Map<String, OpenStreams> streams() {
-        return questions.streams();
+        return questions.askEach(parts.messenger().streams::countOn);
+    }
+
+    @Override
+    public TopicStatistics localTopics() {
+        return parts.topics().statistics();
+    }
+
+    @Override
+    public Map<String, TopicStatistics> topics() {
+        return questions.askEach(parts.topics()::statisticsOf);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.PresenceChange;
 import io.github.distributedsupervisor.Registration;
 import io.github.distributedsupervisor.StartResult;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Topic;
 import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
@@ -50,6 +51,8 @@ import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.topics.NamedTopic;
+import io.github.distributedsupervisor.internal.topics.Topics;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.operations.AuditReport;
@@ -104,6 +107,7 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
             Supplier<Set<String>> storedNames,
             Messenger messenger,
             Presences presences,
+            Topics topics,
             Channels channels,
             MessageSender.@Nullable Parts messages,
             @Nullable EntityRenamer renamer,
@@ -182,6 +186,11 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
     @Override
     public DurableMessages messages() {
         return MessageSender.of(parts.messages());
+    }
+
+    @Override
+    public <T> Topic<T> topic(String topic, Class<T> type) {
+        return NamedTopic.of(topic, type, parts::topics);
     }
 
     public boolean isKnownOnNodes(String type) {
@@ -490,6 +499,7 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
     @Override
     public void beginShutdown() {
         parts.messenger().streams.beginShutdown();
+        parts.topics().beginShutdown();
         parts.node().beginShutdown();
     }
 

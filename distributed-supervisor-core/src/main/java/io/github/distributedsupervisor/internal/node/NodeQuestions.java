@@ -12,7 +12,6 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;
 import io.github.distributedsupervisor.operations.ChildCounts;
-import io.github.distributedsupervisor.operations.OpenStreams;
 import io.github.distributedsupervisor.operations.SpecDifference;
 import io.github.distributedsupervisor.operations.StuckChild;
 import io.github.distributedsupervisor.operations.SupervisorOverview;
@@ -27,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a question to the nodes, and combines the replies that arrive in time. Runs on the thread of the caller. */
@@ -74,13 +74,12 @@ record NodeQuestions(DefaultSupervisor.Parts parts) {
                 .toList();
     }
 
-    Map<String, OpenStreams> streams() {
-        Map<String, CompletableFuture<@Nullable OpenStreams>> asked = new HashMap<>();
-        parts.directory()
-                .nodes()
-                .forEach(node -> asked.put(node.id(), parts.messenger().streams.countOn(node.id())));
+    /** The numbers of the nodes that answer at once, by their ids. */
+    <T> Map<String, T> askEach(Function<String, CompletableFuture<@Nullable T>> question) {
+        Map<String, CompletableFuture<@Nullable T>> asked = new HashMap<>();
+        parts.directory().nodes().forEach(node -> asked.put(node.id(), question.apply(node.id())));
         long deadline = Time.SYSTEM.millis() + LATE_MILLIS;
-        Map<String, OpenStreams> counts = new HashMap<>();
+        Map<String, T> counts = new HashMap<>();
         asked.forEach((node, answer) -> counts.compute(node, (key, none) -> await(answer, deadline)));
         return counts;
     }

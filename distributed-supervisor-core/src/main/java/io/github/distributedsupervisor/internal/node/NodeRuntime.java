@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.topics.Topics;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.time.Duration;
 import java.util.HashMap;
@@ -64,6 +65,7 @@ final class NodeRuntime implements LocalNode {
     private final ChildHost host;
     private final NodeParts node;
     private final HostList hostList;
+    private final Topics topics;
 
     private final Executor changes;
 
@@ -83,13 +85,14 @@ final class NodeRuntime implements LocalNode {
     private final AtomicBoolean shutdownBegun = new AtomicBoolean();
 
     /** @param closed set when the node is closed */
-    NodeRuntime(NodeParts node, HostList hostList, EventDispatcher events, AtomicBoolean closed) {
+    NodeRuntime(NodeParts node, HostList hostList, Topics topics, EventDispatcher events, AtomicBoolean closed) {
         this.node = node;
         this.context = node.context();
         this.directory = context.directory();
         this.settings = context.settings();
         this.host = node.host();
         this.hostList = hostList;
+        this.topics = topics;
         this.events = events;
         this.closed = closed;
         this.changes = context.threads().ownThread("leave");
@@ -504,6 +507,7 @@ final class NodeRuntime implements LocalNode {
         }
         // the casts in the mailboxes of this node have returned to their senders, and some of them to this node
         awaitWhile(() -> castsAreUnsent.getAsBoolean() && context.leases().memberRuns() && !isAlone(), castsMillis);
+        awaitWhile(() -> topics.close() && context.leases().memberRuns(), LAST_CASTS_MILLIS);
         await(
                 node.keeper().policy.retire(true),
                 context.saves().outage() == null ? settings.lease().toMillis() : 0);

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
 import io.github.distributedsupervisor.internal.calls.Bottlenecks;
 import io.github.distributedsupervisor.internal.calls.CallerTransactions;
 import io.github.distributedsupervisor.internal.calls.Channels;
+import io.github.distributedsupervisor.internal.calls.ClusterTopics;
 import io.github.distributedsupervisor.internal.calls.Messenger;
 import io.github.distributedsupervisor.internal.calls.RegisteredWhereabouts;
 import io.github.distributedsupervisor.internal.calls.RegistryWhereabouts;
@@ -25,6 +26,7 @@ import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.records.rows.ClusterDatabase;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.support.ThreadPools;
+import io.github.distributedsupervisor.internal.topics.Topics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** The parts that send calls and durable messages to children. */
 record SenderAssembly(
         Messenger messenger,
+        Topics topics,
         MessageSender.@Nullable Parts messages,
         HostList hostList,
         Bottlenecks bottlenecks,
@@ -130,7 +133,15 @@ record SenderAssembly(
             base.links().follow(messages.borrower());
             host.onClose(messages.borrower()::close);
         }
-        return new SenderAssembly(messenger, messages, hostList, bottlenecks, causes);
+        Topics topics = new Topics(new Topics.Parts(
+                new ClusterTopics(context),
+                plan.codec(),
+                children.calls().contexts(),
+                callers.thread(),
+                ClusterTopics.threads(plan.name(), plan.classLoader()),
+                base.time(),
+                settings));
+        return new SenderAssembly(messenger, topics, messages, hostList, bottlenecks, causes);
     }
 
     /** Remembers each type, because its nodes may all be restarting when a call begins. */

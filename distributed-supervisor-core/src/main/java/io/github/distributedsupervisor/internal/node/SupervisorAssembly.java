@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.node;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
+import io.github.distributedsupervisor.internal.calls.ClusterTopics;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
@@ -83,8 +84,8 @@ public final class SupervisorAssembly {
                         replyTo -> base.runtime().get().undrainAsAsked(replyTo),
                         update -> coordinators.ask(update, settings.startTimeout()),
                         senders::sweep));
-        NodeRuntime runtime =
-                base.runtime().set(new NodeRuntime(parts, senders.hostList(), cluster.events(), base.closed()));
+        NodeRuntime runtime = base.runtime()
+                .set(new NodeRuntime(parts, senders.hostList(), senders.topics(), cluster.events(), base.closed()));
         LocalNode node =
                 base.node().set(directory.isClient() ? new ClientRuntime(runtime, parts, base.closed()) : runtime);
         base.supervisor()
@@ -106,6 +107,7 @@ public final class SupervisorAssembly {
                                 database == null ? Set::of : database::names,
                                 senders.messenger(),
                                 presence.presences(),
+                                senders.topics(),
                                 base.channels().get(),
                                 senders.messages(),
                                 migration == null ? null : migration.renamer,
@@ -116,7 +118,10 @@ public final class SupervisorAssembly {
         // all parts exist, so they may begin to call each other
         base.watch().attach(parts.leaseThread());
         threads.timer().on(threads.readers()).repeat(HEAP_MILLIS, HEAP_MILLIS, cluster.records()::checkHeap);
-        cluster.transport().attach(presence.receiver(children.streams(), parts.requests()));
+        cluster.transport()
+                .attach(new ClusterTopics.Before(
+                        senders.topics(), presence.receiver(children.streams(), parts.requests())));
+        senders.topics().start();
         runtime.attach();
         presence.catchUp();
         base.channels().get().start();

@@ -32,7 +32,7 @@ import org.slf4j.Logger;
  *   <li>{@code control} starts, stops and moves children. It waits for nothing but the placement strategy, at most 500
  *       ms.
  *   <li>{@code child} runs the code of children.
- *   <li>{@code callback}, {@code stream} and {@code listener} run the application's callbacks, which may block.
+ *   <li>{@code callback}, {@code stream}, {@code topic} and {@code listener} run the application's callbacks, which may block.
  *   <li>{@code store}, {@code database}, {@code messages} and {@code receivers} run statements.
  *   <li>{@code lease} renews the lease, and {@code group} maintains the list of active nodes.
  *   <li>{@code reconcile} runs the passes, and {@code reader} reads their records.

@@ -112,8 +112,10 @@ public final class HazelcastTransport implements Transport {
             replyTo.accept(Reply.Refused.NOT_HERE);
             return;
         }
-        byte[] bytes = limits.checkMessage(
-                "a message", envelope.name(), envelope.payload().bytes(codec));
+        byte[] bytes = envelope.payload().bytes(codec);
+        if (envelope.kind() != Envelope.Kind.STREAM_SIGNAL) { // each message in the frame of topics is checked already
+            limits.checkMessage("a message", envelope.name(), bytes);
+        }
         outboxOf(node).send(envelope.with(Payload.ofBytes(bytes)), replyTo);
     }
 

@@ -46,6 +46,7 @@ public final class Turns {
     public final TransactionQueue queue;
     public final SharedCommit shared;
     public final FirstTurn first;
+    public final TurnPublications publications;
 
     private final InstanceParts parts;
     private final TurnEnds ends;
@@ -80,6 +81,7 @@ public final class Turns {
         this.queue = new TransactionQueue(parts);
         this.shared = new SharedCommit(parts, changes, commits, queue);
         this.first = new FirstTurn(parts, commits);
+        this.publications = new TurnPublications(parts, commits.held);
     }
 
     public void take(Work work) {
@@ -95,6 +97,7 @@ public final class Turns {
         Delivery delivery = work.delivery();
         CurrentChild current = CurrentChild.enter(
                 child.name, delivery == null ? List.of() : delivery.envelope().callers());
+        publications.runs(work);
         try {
             Work.Admission admission = work.admit();
             first.count(work, admission);
@@ -111,6 +114,7 @@ public final class Turns {
             }
         } finally {
             leave();
+            publications.runs(null);
             current.leave();
             work.left();
         }
@@ -291,7 +295,9 @@ public final class Turns {
         }
         ends.warnOf(work, turn);
         Instance instance = turn.outcome().instance();
-        if (instance != Instance.CONTINUES && (instance != Instance.NEW_IF_CHANGED || changes.any())) {
+        boolean instanceEnds = instance != Instance.CONTINUES && (instance != Instance.NEW_IF_CHANGED || changes.any());
+        publications.failed(work, instanceEnds, turn.failure());
+        if (instanceEnds) {
             ends.endInstance(work, turn);
         } else if (turn.end() == End.RETRY_LATER || turn.outcome().caller() == TurnRules.Caller.EXCEPTION) {
             commitAndFinish(work); // the state is as before, but a checkpoint may have saved another one
@@ -316,7 +322,9 @@ public final class Turns {
             if (!sharesCommit(work) && commitEarlier(work)) {
                 commitWithMessages(work, transactions.afterMethod());
             }
-        } else if (work.commits() || transactions != null) { // a rollback must find no earlier change
+        } else if (work.commits()
+                || transactions != null // a rollback must find no earlier change
+                || (publications.any() && !open.any())) {
             commitAndFinish(work);
         } else {
             work.finished();
@@ -329,6 +337,7 @@ public final class Turns {
                 && work.mayShareCommit()
                 && boundary == null
                 && sent.isEmpty()
+                && !publications.any()
                 && !reminders.anyUncommitted()
                 && shared.takes(attempt, parts.services().time().nanos() - beganAt);
     }
@@ -338,6 +347,7 @@ public final class Turns {
         Throwable failure = shared.commit();
         if (failure != null) {
             sent.clear();
+            publications.failed(work, true, null);
             attemptsOf(work).forEach(attempt -> attempt.ended(failure));
         }
         return failure == null;
@@ -395,6 +405,7 @@ public final class Turns {
     }
 
     private void finish(Work work, CompletableFuture<Checkpoint> commit) {
+        publications.releaseAfter(commit);
         HeldAnswers.Answer answer = work.answer();
         if (answer != null) {
             commits.held.releaseAfter(commit, answer);
@@ -413,6 +424,8 @@ public final class Turns {
             throw new IllegalStateException("the entity '" + child.name + "' must not save a change with checkpoint()"
                     + " in a method that is @Transactional(readOnly = true)");
         }
-        return commits.commit(changes.collect(true), true);
+        CompletableFuture<Checkpoint> commit = commits.commit(changes.collect(true), true);
+        publications.releaseAfter(commit);
+        return commit;
     }
 }

@@ -181,6 +181,7 @@ final class Console implements InitializingBean, DisposableBean {
                                 Objects.requireNonNullElse(text(request, "prefix"), ""),
                                 null,
                                 20));
+            case "topics" -> found(endpoint.about("topics", "counts", text(request, "supervisor")));
             case "work" -> ask(request, supervisor -> WorkViews.of(supervisor, trends));
             case "inbox" -> ask(request, supervisor -> MessageViews.inboxOf(supervisor, required(request, "name")));
             case "messages" ->

@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.SpecDifference;
+import io.github.distributedsupervisor.operations.TopicStatistics;
 import java.security.Principal;
 import java.util.HashMap;
 import java.util.List;
@@ -93,6 +94,7 @@ import org.springframework.context.ApplicationEventPublisher;
     SpecDifference.class,
     Stuck.class,
     Registrations.class,
+    TopicStatistics.class,
     MessageViews.Backlog.class
 })
 public final class SupervisorEndpoint {
@@ -239,6 +241,7 @@ public final class SupervisorEndpoint {
      *     {@code messages}, with the subject {@code backlog}: the durable messages that wait or have failed.
      *     {@code children}, with the subject {@code stuck}: the children and listeners whose method has not returned.
      *     {@code registrations}, with the beginning of their names or {@code all}: 100 registered objects and their nodes.
+     *     {@code topics}, with the subject {@code counts}: the topics, subscribers and messages of each node.
      *     {@code history}: what happened to a child. {@code nodes}: where the children of a node would run if it were
      *     lost
      * @param subject the name of the child; for {@code nodes}, the id, name or address of the node
@@ -272,6 +275,7 @@ public final class SupervisorEndpoint {
                 case "declarations" ->
                     subject.equals("differences") ? found.operations().differences() : null;
                 case "children" -> subject.equals("stuck") ? Stuck.allOf(found.operations()) : null;
+                case "topics" -> subject.equals("counts") ? found.operations().topics() : null;
                 case "messages" -> subject.equals("backlog") ? MessageViews.backlogOf(found, type, after) : null;
                 case "registrations" ->
                     Registrations.of(found.operations(), subject.equals("all") ? "" : subject, after, 100);

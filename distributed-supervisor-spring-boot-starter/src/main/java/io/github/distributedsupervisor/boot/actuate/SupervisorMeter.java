@@ -34,6 +34,19 @@ enum SupervisorMeter {
             Kind.COUNTER,
             "Registrations of this node whose name a newer one, or a child, has taken."),
     WATCHES_OPEN("watches.open", Kind.GAUGE, "Watches of the beans and children of this node."),
+    TOPICS_ACTIVE("topics.active", Kind.GAUGE, "Topics that have subscribers on this node."),
+    TOPICS_SUBSCRIBERS("topics.subscribers", Kind.GAUGE, "Subscribers of topics on this node."),
+    TOPICS_BUFFERED(
+            "topics.buffered", Kind.GAUGE, "Bytes of the messages of topics that wait for subscribers or other nodes."),
+    TOPICS_PUBLISHED("topics.published", Kind.COUNTER, "Messages that this node has published to topics."),
+    TOPICS_DELIVERED(
+            "topics.delivered",
+            Kind.COUNTER,
+            "Messages that the subscribers of this node have got, counted for each of them."),
+    TOPICS_MISSED(
+            "topics.missed",
+            Kind.COUNTER,
+            "Times that a subscriber of this node was told that it may have missed messages."),
     MESSAGES_BACKLOG(
             "messages.backlog",
             Kind.GAUGE,

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.NodeReport;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
+import io.github.distributedsupervisor.operations.TopicStatistics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
@@ -98,6 +99,7 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
             }
         }
         bindMessages(supervisor, recent, registry);
+        bindTopics(supervisor, registry);
         SupervisorMeter.STREAMS_OPEN.gauge(
                 registry, supervisor, each -> each.operations().localStreams().served(), name, "served");
         SupervisorMeter.STREAMS_OPEN.gauge(
@@ -129,6 +131,25 @@ final class SupervisorMeters implements MeterBinder, DistributedSupervisorCustom
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().missing(), "missing");
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().duplicate(), "duplicate");
         count(registry, supervisor, SupervisorMeter.AUDIT, each -> each.audit().orphan(), "orphan");
+    }
+
+    private static void bindTopics(DistributedSupervisor supervisor, MeterRegistry registry) {
+        Map<SupervisorMeter, ToDoubleFunction<TopicStatistics>> numbers = Map.of(
+                SupervisorMeter.TOPICS_ACTIVE, TopicStatistics::topics,
+                SupervisorMeter.TOPICS_SUBSCRIBERS, TopicStatistics::subscribers,
+                SupervisorMeter.TOPICS_BUFFERED, TopicStatistics::bufferedBytes,
+                SupervisorMeter.TOPICS_PUBLISHED, TopicStatistics::published,
+                SupervisorMeter.TOPICS_DELIVERED, TopicStatistics::delivered,
+                SupervisorMeter.TOPICS_MISSED, TopicStatistics::missed);
+        numbers.forEach((meter, number) -> {
+            ToDoubleFunction<DistributedSupervisor> value =
+                    each -> number.applyAsDouble(each.operations().localTopics());
+            if (meter.kind() == SupervisorMeter.Kind.GAUGE) {
+                meter.gauge(registry, supervisor, value, supervisor.name());
+            } else {
+                meter.functionCounter(registry, supervisor, value, supervisor.name());
+            }
+        });
     }
 
     private static void bindMessages(DistributedSupervisor supervisor, RecentReport recent, MeterRegistry registry) {

@@ -1,10 +1,13 @@
 package io.github.distributedsupervisor.boot.web;
 
+import io.github.distributedsupervisor.Topic;
+import io.github.distributedsupervisor.boot.TopicFlux;
 import io.github.distributedsupervisor.boot.internal.web.StreamEnds;
 import io.github.distributedsupervisor.exception.StreamEndedException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
 import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.Exceptions;
@@ -66,6 +69,18 @@ public final class ServerSentEvents {
      */
     public static Flux<ServerSentEvent<Object>> of(Publisher<?> stream) {
         return of(stream, HEARTBEAT);
+    }
+
+    /**
+     * Turns the messages of a topic into events. When some may have been missed, the response ends, and the browser connects
+     * again. To begin each response with the current state, pass {@link TopicFlux#of(Topic, Supplier)} instead.
+     *
+     * @param topic each message is the data of one event
+     * @return what the method of a controller returns
+     * @since 0.8.0
+     */
+    public static Flux<ServerSentEvent<Object>> of(Topic<?> topic) {
+        return of(TopicFlux.of(topic));
     }
 
     /**

@@ -14,13 +14,13 @@ export function showNodes(model) {
   const summary = model.cluster.value;
   const news = summary ? nodeNews(model.events.value?.events ?? [], summary.nodes) : [];
   panel('nodes', model, [], summary && [
-    make('ul', { class: 'cards' }, summary.nodes.map((node) => card(node, summary, model.streams.value?.[node.id]))),
+    make('ul', { class: 'cards' }, summary.nodes.map((node) => card(node, summary, model.streams.value?.[node.id], model.topics.value?.[node.id]))),
     make('ul', { id: 'news', class: 'news', 'aria-label': 'Nodes that have gone' }, news.map((each) =>
       make('li', { 'data-key': each.node }, moment(each.at), ` ${newsText(each)}`, each.restarted.length > 0 && showRestarted(each.restarted)))),
   ]);
 }
 
-function card(node, summary, streams) {
+function card(node, summary, streams, topics) {
   const { nodes, role } = summary;
   const most = Math.max(1, ...nodes.map((each) => each.children));
   const chosen = state.node === node.name;
@@ -30,6 +30,8 @@ function card(node, summary, streams) {
     node.draining && 'takes no children',
     streams?.served > 0 && `serves ${count(streams.served, 'stream', 'streams')}`,
     streams?.read > 0 && `reads ${count(streams.read, 'stream', 'streams')}`,
+    topics?.subscribers > 0 && `${count(topics.subscribers, 'subscriber', 'subscribers')} of ${count(topics.topics, 'topic', 'topics')}`,
+    topics?.missed > 0 && `${count(topics.missed, 'gap', 'gaps')} in topics`,
     node.load !== null && `${Math.round(100 * node.load)}\u00a0%\u00a0CPU`,
     node.version && `version ${node.version}`,
     node.build && `build ${node.build}`,

@@ -68,6 +68,7 @@ const SOURCES = {
   differences: { every: 5000, load: plain('differences'), subject: isMember },
   streams: { every: 2000, load: plain('streams'), subject: isMember },
   registrations: { every: 2000, load: plain('registrations', () => ({ prefix: state.search })), subject: () => isMember() && `:${state.search}`, keeps: true },
+  topics: { every: 2000, load: plain('topics'), subject: isMember },
   child: { every: 1000, load: readChild, subject: ofChild },
   inbox: { every: 2000, load: plain('inbox', named), subject: ofReceiver },
   history: { every: 1000, load: (signal) => read('history', named(), signal).catch(unlessMissing), subject: ofChild },

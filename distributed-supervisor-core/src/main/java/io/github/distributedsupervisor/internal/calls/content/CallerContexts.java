@@ -115,9 +115,14 @@ public final class CallerContexts {
 
     /** Refuses a thread with a value that may be a tenant, if the application has not said whether it is. */
     public void requireKnownTenant() {
+        requireKnownTenant("nothing is named or cancelled");
+    }
+
+    /** The same, with the words that begin the message of the exception. */
+    public void requireKnownTenant(String refused) {
         for (CarriedContext context : propagators) {
             if (context.role() == CarriedContext.Role.UNDECIDED && context.capture() != null) {
-                throw new IllegalStateException("nothing is named or cancelled, because the context '" + context.name()
+                throw new IllegalStateException(refused + ", because the context '" + context.name()
                         + "' may be a tenant, whose names others must not reach. Set distributed-supervisor.tenant-key to"
                         + " its key, or to 'none'");
             }

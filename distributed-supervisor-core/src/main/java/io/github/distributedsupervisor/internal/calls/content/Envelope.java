@@ -74,7 +74,7 @@ public record Envelope(
         INVOKE_CAST,
         /** A call of a method that returns a stream. The answer says that the stream is open. */
         SUBSCRIBE,
-        /** Asks for elements, or cancels. The node handles it, so it never enters a mailbox. */
+        /** Asks for elements, cancels, or carries a frame of topics. The node handles it, so it never enters a mailbox. */
         STREAM_SIGNAL,
         /** A method call that its sender may repeat.  */
         INVOKE_ONCE;

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Recognizes immutable objects. Messages that are immutable need no copy when they are passed to another thread. */
-final class Immutability {
+public final class Immutability {
 
     private static final Set<Class<?>> KNOWN = Set.of(
             String.class,
@@ -34,7 +34,7 @@ final class Immutability {
 
     private Immutability() {}
 
-    static boolean isImmutable(Object value) {
+    public static boolean isImmutable(Object value) {
         // checks the exact class, because BigDecimal and BigInteger can have mutable subclasses
         return CACHE.get(value.getClass());
     }

@@ -406,13 +406,12 @@ final class ChildInstance {
         if (inbox != null) {
             inbox.stop();
         }
-        if (callOnStop) {
-            state.callOnStop(reason);
-        }
+        turns.publications.afterLastTurn(callOnStop ? () -> state.callOnStop(reason) : () -> {});
         if (maySave(reason)) { // the answers leave before the record says that the child has ended
             await("the state", turns.commits.settled());
         }
         turns.commits.giveUp("the child has stopped");
+        turns.publications.end(maySave(reason));
         child.dispose();
     }
 

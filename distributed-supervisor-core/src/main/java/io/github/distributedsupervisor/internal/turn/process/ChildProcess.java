@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.topics.Publication;
 import io.github.distributedsupervisor.internal.turn.TransactionQueue.Waiting;
 import io.github.distributedsupervisor.internal.turn.Turns;
 import io.github.distributedsupervisor.internal.turn.Work;
@@ -129,8 +130,13 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
             link.owner().busy(this);
         }
         LogContext log = new LogContext(services.name(), name, incarnation);
-        for (int i = 0; (i < STEPS_IN_A_ROW || end.isOver()) && step(log); i++) {
-            Thread.interrupted();
+        Publication.Holder outer = Publication.holdWith(turns.publications);
+        try {
+            for (int i = 0; (i < STEPS_IN_A_ROW || end.isOver()) && step(log); i++) {
+                Thread.interrupted();
+            }
+        } finally {
+            Publication.holdWith(outer);
         }
         turns.queue.release();
     }

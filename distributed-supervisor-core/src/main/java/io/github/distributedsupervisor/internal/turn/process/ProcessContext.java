@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.PresenceChange;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Topic;
 import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
@@ -22,6 +23,7 @@ import io.github.distributedsupervisor.internal.bridge.TenantRef;
 import io.github.distributedsupervisor.internal.bridge.WatchSource;
 import io.github.distributedsupervisor.internal.records.Recurrence;
 import io.github.distributedsupervisor.internal.support.Settings;
+import io.github.distributedsupervisor.internal.topics.NamedTopic;
 import io.github.distributedsupervisor.internal.turn.Turns;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
@@ -338,6 +340,22 @@ final class ProcessContext implements ChildContext, JobContext {
                 never -> {},
                 () -> {});
         return changes::cancel;
+    }
+
+    @Override
+    public <T> Consumption subscribe(Topic<T> topic, Consumer<? super T> onMessage, Runnable onMissed) {
+        requireOwnThread("subscribe");
+        if (setInStart == null && parts.child().traits().entity()) {
+            throw new IllegalStateException(
+                    "entity '" + name() + "' can subscribe to a topic only in onStart, because a"
+                            + " subscription is not saved: a deployment, a move or a rollback ends it");
+        }
+        if (!(topic instanceof NamedTopic<T> named)) {
+            throw new IllegalArgumentException(
+                    "child '" + name() + "' can only subscribe to a topic from supervisor.topic, but has got " + topic);
+        }
+        // it fails only when the supervisor is closed, which also ends this instance
+        return consume(named.withGaps(), named.handlersOf(onMessage, onMissed), closed -> {}, () -> {});
     }
 
     @Override

@@ -1,12 +1,14 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.messages.MessageInserts;
+import io.github.distributedsupervisor.internal.bridge.CommitOutcome;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,9 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     private static final ThreadLocal<List<Sends>> IN_BULK = ThreadLocal.withInitial(List::of);
 
     private final List<Runnable> afterCommit = new ArrayList<>(0);
+
+    /** The messages to topics, which also hear of a rollback. */
+    private final List<Consumer<CommitOutcome>> publications = new ArrayList<>(0);
 
     /** What there was at each savepoint that followed a send. */
     private final Map<Object, Mark> savepoints = new WeakHashMap<>(0);
@@ -55,7 +60,11 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     }
 
     /** @param waiting how many messages of the current bulk have come before */
-    private record Mark(int actions, int waiting, @Nullable RuntimeException failure) {}
+    private record Mark(
+            int actions,
+            int publications,
+            int waiting,
+            @Nullable RuntimeException failure) {}
 
     static Sends current() {
         if (TransactionSynchronizationManager.getResource(Sends.class) instanceof Sends known) {
@@ -144,6 +153,7 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
                 ? mark
                 : new Mark(
                         mark.actions(),
+                        mark.publications(),
                         0,
                         new IllegalStateException(
                                 "the rollback to a savepoint that was set inside inBulk has taken back"
@@ -177,6 +187,19 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
         afterCommit.add(action);
     }
 
+    /** Returns false when it has committed already. */
+    boolean whenCompleted(Consumer<CommitOutcome> publication) {
+        return !committed && publications.add(publication);
+    }
+
+    private void endPublications(int from, CommitOutcome outcome) {
+        List<Consumer<CommitOutcome>> ending =
+                publications.subList(Math.min(publications.size(), from), publications.size());
+        List<Consumer<CommitOutcome>> ended = List.copyOf(ending);
+        ending.clear();
+        ended.forEach(publication -> publication.accept(outcome));
+    }
+
     /** Spring calls a transaction active until its {@code afterCommit} callbacks have run, so its end must be watched. */
     void commitBegins(Object committing) {
         session = OrmSession.of(committing);
@@ -187,14 +210,17 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
 
     @Override
     public void savepoint(Object savepoint) {
-        if (!afterCommit.isEmpty() || failure != null) {
-            savepoints.put(savepoint, new Mark(afterCommit.size(), bulk == null ? 0 : bulk.size(), failure));
+        if (!afterCommit.isEmpty() || !publications.isEmpty() || failure != null) {
+            savepoints.put(
+                    savepoint,
+                    new Mark(afterCommit.size(), publications.size(), bulk == null ? 0 : bulk.size(), failure));
         }
     }
 
     @Override
     public void savepointRollback(Object savepoint) {
-        Mark mark = savepoints.getOrDefault(savepoint, new Mark(0, 0, null));
+        Mark mark = savepoints.getOrDefault(savepoint, new Mark(0, 0, 0, null));
+        endPublications(mark.publications(), CommitOutcome.ROLLED_BACK);
         if (bulk != null) {
             bulk.subList(Math.min(bulk.size(), mark.waiting()), bulk.size()).clear();
         }
@@ -234,6 +260,7 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
         if (!committed) {
             committed = true;
             afterCommit.forEach(Runnable::run);
+            endPublications(0, CommitOutcome.COMMITTED);
         }
     }
 
@@ -244,5 +271,12 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
         if (status == STATUS_COMMITTED) {
             afterCommit(); // skipped when that of another synchronization has failed
         }
+        endPublications(
+                0,
+                switch (status) {
+                    case STATUS_COMMITTED -> CommitOutcome.COMMITTED;
+                    case STATUS_ROLLED_BACK -> CommitOutcome.ROLLED_BACK;
+                    default -> CommitOutcome.UNKNOWN;
+                });
     }
 }

@@ -1,8 +1,11 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
+import io.github.distributedsupervisor.internal.bridge.CommitOutcome;
 import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
+import io.github.distributedsupervisor.internal.bridge.TransactionOfTest;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -18,6 +21,15 @@ public final class SpringThreadTransaction implements ThreadTransaction {
         return Libraries.TRANSACTIONS && mayWrite() && !hasEnded()
                 ? Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "")
                 : null;
+    }
+
+    @Override
+    public boolean whenCompleted(Consumer<CommitOutcome> listener) {
+        return Libraries.TRANSACTIONS
+                && TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.isSynchronizationActive()
+                && !TransactionOfTest.isOfTest(TransactionSynchronizationManager.getCurrentTransactionName())
+                && Sends.current().whenCompleted(listener);
     }
 
     private static boolean mayWrite() {
