@@ -91,6 +91,7 @@ class TickerWallApplicationTest {
     void servesTheConsole() throws Exception {
         assertThat(get("/supervisor/").body()).contains("console.js");
         assertThat(get("/supervisor/data/about").body()).contains("ticker-wall").contains("\"actions\":true");
+        assertThat(get("/supervisor/data/topics").body()).contains("\"subscribers\":1");
     }
 
     @Test

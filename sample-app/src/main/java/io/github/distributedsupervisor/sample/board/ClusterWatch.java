@@ -26,11 +26,13 @@ class ClusterWatch implements SmartLifecycle {
     private static final int PERIOD_MILLIS = 300;
 
     private final DistributedSupervisor supervisor;
+    private final TickTopic ticks;
     private final ScheduledExecutorService timer;
     private volatile Report report = new Report(List.of(), Map.of());
     private volatile boolean running;
 
-    ClusterWatch(DistributedSupervisor supervisor) {
+    ClusterWatch(DistributedSupervisor supervisor, TickTopic ticks) {
+        this.ticks = ticks;
         this.supervisor = supervisor;
         this.timer = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "cluster-watch");
@@ -62,6 +64,7 @@ class ClusterWatch implements SmartLifecycle {
 
     private void read() {
         try {
+            ticks.announce();
             Map<String, ChildInfo> feeds = new HashMap<>();
             Instrument.ALL.forEach(instrument ->
                     supervisor.whereis(instrument.symbol()).ifPresent(feed -> feeds.put(instrument.symbol(), feed)));

@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.sample.board;
 
-import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.ChildInfo;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.SupervisorNode;
@@ -13,8 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
@@ -22,7 +19,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class Wall {
 
-    private static final Logger log = LoggerFactory.getLogger(Wall.class);
     private static final String RUNNING = "running";
     private static final int SILENT_AFTER_MILLIS = 1_500;
 
@@ -31,13 +27,11 @@ public class Wall {
     private final LocalNode local;
     private final boolean trading;
 
-    Wall(ClusterWatch cluster, LocalNode local, HazelcastInstance hazelcast, Environment environment) {
+    Wall(ClusterWatch cluster, LocalNode local, TickTopic ticks, Environment environment) {
         this.trading = environment.matchesProfiles("!no-database");
         this.cluster = cluster;
         this.local = local;
-        hazelcast
-                .<String>getTopic(TickBroadcast.TOPIC)
-                .addMessageListener(message -> record(message.getMessageObject()));
+        ticks.subscribe(board::record);
     }
 
     /**
@@ -62,14 +56,6 @@ public class Wall {
                 board.longestGap(),
                 tiles,
                 trading);
-    }
-
-    private void record(String text) {
-        try {
-            board.record(TickBatch.decode(text));
-        } catch (IllegalArgumentException e) {
-            log.warn("another version of this application sent ticks that cannot be read", e);
-        }
     }
 
     private List<WallView.Node> nodes(Report report) {
