@@ -441,7 +441,7 @@ final class Channel {
         boolean late = reply instanceof Reply.Refused refusal && refusal.reason() == Reply.Reason.LATE;
         lock.lock();
         try {
-            if (left != null && left.remove(pending)) {
+            if (number == pending.number && left != null && left.remove(pending)) {
                 known = true;
                 toBeRepeated = reply instanceof Reply.Lost lost
                         ? prepareRepetition(pending, lost)
@@ -635,8 +635,8 @@ final class Channel {
         lock.lock();
         try {
             long now = channels.time.nanos();
-            return Stream.of(waiting, refused, underWay)
-                    .flatMap(Collection::stream)
+            Stream<Pending> usual = Stream.of(waiting, refused, underWay).flatMap(Collection::stream);
+            return Stream.concat(usual, left == null ? Stream.empty() : left.all())
                     .anyMatch(pending -> !pending.kind.isAnswered()
                             && (!pending.delivered || now - pending.sentNanos < REFUSAL_NANOS));
         } finally {

@@ -123,7 +123,7 @@ public final class Channels {
             BiConsumer<@Nullable Reply, @Nullable RuntimeException> result) {
         Pending pending = new Pending(Envelope.Kind.INVOKE, call, List.of(), deadlineNanos, headers, result);
         pending.creates = creates;
-        pending.thread = Pending.NO_THREAD;
+        pending.origin = Pending.LIBRARY;
         send(name, pending);
     }
 

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * The messages of a {@link Channel} that were sent to a node which has then lost their child. They must not run twice, so they wait
- * for that node, while the channel goes on with the new host. Later messages of the same threads wait behind them. Guarded by the
+ * for that node, while the channel goes on with the new host. Later messages of the same origins wait behind them. Guarded by the
  * channel's lock.
  */
 final class LeftMessages {
@@ -24,13 +24,13 @@ final class LeftMessages {
         return sent.remove(pending);
     }
 
-    /** Keeps an unsent message if an earlier one of its thread waits here. Returns whether it did. */
+    /** Keeps an unsent message if an earlier one of its origin waits here. Returns whether it did. */
     boolean keeps(Pending next) {
-        return hasOf(next.thread) && behind.add(next);
+        return hasEarlierThan(next) && behind.add(next);
     }
 
-    private boolean hasOf(long thread) {
-        return sent.stream().anyMatch(each -> each.thread == thread);
+    private boolean hasEarlierThan(Pending next) {
+        return sent.stream().anyMatch(each -> each.origin.equals(next.origin) && each.arrival < next.arrival);
     }
 
     /** Takes back a message that the old host has refused. */
@@ -41,7 +41,7 @@ final class LeftMessages {
     /** Removes the messages that may be sent now, the newest first. */
     List<Pending> takeFree() {
         List<Pending> free = new ArrayList<>();
-        behind.removeIf(each -> !hasOf(each.thread) && free.add(each));
+        behind.removeIf(each -> !hasEarlierThan(each) && free.add(each));
         free.sort(Comparator.comparingLong((Pending each) -> each.arrival).reversed());
         return free;
     }

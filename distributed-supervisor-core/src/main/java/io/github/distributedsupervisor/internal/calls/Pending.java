@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ final class Pending {
     private static final long NEVER_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
     /** Stands for the library, whose notifications have no order, and do no harm twice. */
-    static final long NO_THREAD = -1;
+    static final Object LIBRARY = new Object();
 
     final Envelope.Kind kind;
     final Payload payload;
@@ -41,9 +42,8 @@ final class Pending {
     /** Its number among all that the channel has accepted. Guarded by the channel's lock. */
     long arrival;
 
-    /** The id of the thread that has sent it. Set before it is sent. */
-    @SuppressWarnings("deprecation") // its successor needs Java 19
-    long thread = Thread.currentThread().getId();
+    /** The child or else the thread that has sent it. The messages of one origin keep their order. Set before it is sent. */
+    Object origin = CurrentChild.name().isEmpty() ? Thread.currentThread() : CurrentChild.name();
 
     /** When it was last sent. Guarded by the channel's lock. */
     long sentNanos;
@@ -127,7 +127,7 @@ final class Pending {
     }
 
     boolean isNotification() {
-        return thread == NO_THREAD;
+        return origin.equals(LIBRARY);
     }
 
     /** Whether it may be sent again although it may have run. */

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.internal.bridge.TenantUpgrade;
 import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
@@ -107,8 +108,15 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     @Override
     public void requireAccess(String name) {
-        if (directory.isStopped() || !leases.arePermitted() || !mayBeLeased(name)) {
+        try {
             directory.requireAccess();
+        } catch (NodeUnavailableException e) {
+            if (directory.isStopped()
+                    || !leases.arePermitted()
+                    || !mayBeLeased(name)
+                    || !directory.reachesHostOf(name.substring(0, name.indexOf(':')))) {
+                throw e;
+            }
         }
     }
 

@@ -187,6 +187,11 @@ public class NodeDirectory {
         guard.requireAccess();
     }
 
+    /** Whether this node or another member takes children of a type, as an active node or as a standby. */
+    public boolean reachesHostOf(String type) {
+        return own().takes(type) || others().stream().anyMatch(node -> node.takes(type));
+    }
+
     /** The cluster time, which all times in records use. */
     public long epochMillis() {
         return time.epochMillis();

@@ -254,7 +254,12 @@ final class ChildLife {
     /** They get the answer of {@code onStart} only if no other node can have had the child since their arrival. */
     private void answerWaitingCalls(HostedChild child, Reply.Failed answer) {
         Consumer<Reply> calls = child.mailbox.takeCalls(child.record().hasReceipts(time.epochMillis()));
-        calls.accept(child.lease == null || child.lease.holds() ? answer : Reply.Refused.NOT_HERE);
+        if (child.lease == null || child.lease.holds()) {
+            calls.accept(answer);
+        } else {
+            child.mailbox.returnWaiting(); // so that no later message overtakes them
+            calls.accept(Reply.Refused.NOT_HERE);
+        }
     }
 
     /** It has crashed or stopped by itself. */

@@ -24,7 +24,9 @@ final class NodeConditions {
                 .filter(type -> node.types().kindOf(type) == TypeKind.ORDINARY)
                 .toList();
         boolean servesAlone = node.context().leases().shortLeases().arePermitted()
-                && called.stream().allMatch(type -> node.host().leasedAs(type) == LeasePromise.Kind.ENTITY);
+                && called.stream()
+                        .allMatch(type -> node.host().leasedAs(type) == LeasePromise.Kind.ENTITY
+                                && node.context().directory().reachesHostOf(type));
         return new NodeCondition(
                 MemberEnd.hasCome(member),
                 !called.isEmpty(),

@@ -30,7 +30,7 @@ record DirectHosts(NodeContext context, ChildHost host, ChildTypes types) {
     @Nullable
     String choose(String name, boolean called) {
         NodeDirectory directory = context.directory();
-        String type = name.substring(0, Math.max(0, name.indexOf(':')));
+        String type = typeOf(name);
         ClusterView view = directory.view();
         Set<String> fit = fitAmong(view.members());
         StoredSpec spec = new StoredSpec(type, name, new byte[0], Restart.PERMANENT, Shutdown.infinity());
@@ -40,10 +40,36 @@ record DirectHosts(NodeContext context, ChildHost host, ChildTypes types) {
         }
         Stream<Announcement> own = mayTake(type, true) ? Stream.of(directory.own()) : Stream.empty();
         return Stream.concat(own, directory.others().stream().sorted(Comparator.comparing(Announcement::node)))
-                .filter(node -> fit.contains(node.node()) && node.hasType(type) && takesChildren(node.standing()))
+                .filter(node -> fit.contains(node.node()) && node.takes(type))
                 .min(Comparator.comparing(Announcement::warmsUp))
                 .map(Announcement::node)
                 .orElse(null);
+    }
+
+    private static String typeOf(String name) {
+        return name.substring(0, Math.max(0, name.indexOf(':')));
+    }
+
+    /**
+     * A node that the usual placement prefers to the chosen one, and that may only pause. Null if there is none. So a node that
+     * warms up, or whose build has no traffic, gets no child while the others live.
+     */
+    @Nullable
+    String preferredTo(String chosen, String name) {
+        ClusterView view = context.directory().view();
+        Set<String> usual = view.nodesFor(typeOf(name), view.asker());
+        return usual.contains(chosen)
+                ? null
+                : usual.stream().filter(this::mayReturn).findFirst().orElse(null);
+    }
+
+    private boolean mayReturn(String member) {
+        ShortLeases leases = context.leases().shortLeases();
+        if (member.equals(context.directory().self())) {
+            return leases.own() != null && !leases.holds();
+        }
+        ShortLeases.Line line = leases.lineTo(member);
+        return line == null || (line.isSilent() && !line.isGone());
     }
 
     private Set<String> fitAmong(Set<String> members) {

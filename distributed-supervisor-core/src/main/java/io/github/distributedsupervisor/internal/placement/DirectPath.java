@@ -75,8 +75,12 @@ public final class DirectPath {
         WakeDirectly request = new WakeDirectly(name, creates, called, false);
         Runnable send = () -> {
             String node = hosts.choose(name, called);
+            String preferred = node == null ? null : hosts.preferredTo(node, name);
             if (node == null) {
                 reply.complete(LEFT);
+            } else if (preferred != null) {
+                boolean hasNoLease = !preferred.equals(directory.self()) && leases.lineTo(preferred) == null;
+                reply.complete(hasNoLease ? LEFT : NodeReply.RETRY);
             } else if (node.equals(directory.self())) {
                 handle(request, reply::complete);
             } else {

@@ -10,11 +10,9 @@ import java.util.Map;
  * @param endMillis for how long the beat must stand still before another process may delete the row
  * @param node the id that its process has, or would have, in the list of active nodes
  * @param member the id of its Hazelcast member, which a merge changes
- * @param busy whether its process has lately had children or wishes
  * @param wishes the entities that its process wants, each with the id of the lease that holds it
  */
-public record LeaseRow(
-        String id, long beat, long endMillis, String node, String member, boolean busy, Map<String, String> wishes) {
+public record LeaseRow(String id, long beat, long endMillis, String node, String member, Map<String, String> wishes) {
 
     /** So many wishes fit into a row, whatever their names. */
     public static final int MOST_WISHES = 64;

@@ -20,11 +20,14 @@ public interface LeaseStore {
     /** Replaces the row with this id if it has a lower beat, and then reads. Inserts nothing. A crash of the database may undo it. */
     Reading renew(LeaseRow next);
 
-    /**
-     * Deletes the row of another process if it still has this beat, and returns whether it did. Where the database allows it, this also
-     * rolls back the open transactions of that lease's turns, whose locks would hold up their successors.
-     */
+    /** Deletes the row of another process if it still has this beat, and returns whether it did. */
     boolean end(LeaseRow still);
+
+    /**
+     * Rolls back the open transactions of the turns of an ended lease, where the database allows it. Their locks would hold up their
+     * successors. Another thread calls this, and it uses another connection. Throws nothing.
+     */
+    default void rollBackTurnsOf(String id) {}
 
     /** Deletes a row of this process, whatever its beat. */
     void withdraw(String id);

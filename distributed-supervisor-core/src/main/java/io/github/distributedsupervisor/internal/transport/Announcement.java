@@ -93,6 +93,11 @@ public record Announcement(
         return types != null && types.contains(type);
     }
 
+    /** Whether the node takes children of this type while a database decides which nodes are active. */
+    public boolean takes(String type) {
+        return hasType(type) && standing != null && standing.takesChildren();
+    }
+
     /** Whether the node takes other children than before, although its state and version are the same. */
     public boolean offersOtherThan(Announcement before) {
         return warmsUp != before.warmsUp || !Objects.equals(types, before.types) || !build.equals(before.build);

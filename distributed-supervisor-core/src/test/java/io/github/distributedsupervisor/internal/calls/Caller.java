@@ -25,7 +25,7 @@ public record Caller(Channels channels, UUID sender, long thread) {
         Envelope.Kind kind = once == null ? Envelope.Kind.INVOKE : Envelope.Kind.INVOKE_ONCE;
         long deadline = channels.time.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         Pending pending = new Pending(kind, call, List.of(), deadline, Map.of(), result);
-        pending.thread = thread;
+        pending.origin = thread;
         pending.repeatable = once == null ? null : new RepeatableCall(once, sender, Map.of());
         try {
             channels.whereabouts.requireAccess(name);

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.ShortLeases;
+import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ class LeftCallsTest {
 
     private void send(String text, long thread) {
         Pending pending = network.pending(text, PATIENCE);
-        pending.thread = thread;
+        pending.origin = thread;
         if (text.startsWith("once")) {
             pending.repeatable =
                     new RepeatableCall(new OnceMethod(-1, 0, false, List.of()), UUID.randomUUID(), Map.of());
@@ -128,6 +129,37 @@ class LeftCallsTest {
 
         assertThat(network.outcomes).containsOnlyKeys("a");
         assertThat(network.newlySent()).containsExactly("node-2 b 1");
+    }
+
+    @Test
+    void messagesOfOneChildKeepTheirOrderOnAnyThread() throws InterruptedException {
+        sendAsChild("a");
+        lineGoes();
+        sendAsChild("b");
+        assertThat(network.newlySent()).isEmpty();
+
+        network.reply("a", Reply.Refused.NOT_HERE);
+
+        assertThat(network.newlySent()).containsExactly("node-2 a 0", "node-2 b 1");
+    }
+
+    private void sendAsChild(String text) throws InterruptedException {
+        Thread turn = new Thread(() -> {
+            CurrentChild.enter("order:1", List.of());
+            channels.send("cart:1", network.pending(text, PATIENCE));
+        });
+        turn.start();
+        turn.join();
+    }
+
+    @Test
+    void keyedCallDoesNotWaitForALaterPlainOne() {
+        send("once", 1);
+        send("a", 1);
+
+        lineGoes();
+
+        assertThat(network.newlySent()).containsExactly("node-2 once 0");
     }
 
     @Test

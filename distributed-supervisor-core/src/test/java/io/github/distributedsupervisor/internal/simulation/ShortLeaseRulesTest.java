@@ -133,6 +133,27 @@ class ShortLeaseRulesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nodeThatWarmsUpGetsAnEntityOnlyWhenTheOtherHasLostItsLease(boolean continues) {
+        RowScript script = new RowScript();
+        SimulatedNode serving = script.add();
+        SimulatedNode cold = script.simulation.newNode(0);
+        cold.directory().beginWarmUp();
+        script.add(cold);
+
+        serving.pause();
+        Call call = send(script, cold, Kind.PLAIN);
+        script.run(TIMES.lengthMillis() - 2 * TIMES.periodMillis() + 300);
+        if (continues) {
+            serving.resume(false);
+        }
+        script.simulation.await(() -> call.result != null);
+
+        assertThat(call.isAnswered()).isTrue();
+        assertThat(script.last().node()).isSameAs(continues ? serving : cold);
+    }
+
     @Test
     void replicasThatNeverMeetTakeTurns() {
         needs(Mitigation.WISHES, "was answered", script -> {

@@ -45,7 +45,7 @@ final class SimulatedLeases implements LeaseStore {
     }
 
     private static LeaseRow withoutWishes(LeaseRow row) {
-        return new LeaseRow(row.id(), row.beat(), row.endMillis(), row.node(), row.member(), false, Map.of());
+        return new LeaseRow(row.id(), row.beat(), row.endMillis(), row.node(), row.member(), Map.of());
     }
 
     @Override
@@ -69,7 +69,7 @@ final class SimulatedLeases implements LeaseStore {
     }
 
     static LeaseRow renewed(LeaseRow row) {
-        return new LeaseRow(row.id(), row.beat() + 1, row.endMillis(), row.node(), row.member(), false, row.wishes());
+        return new LeaseRow(row.id(), row.beat() + 1, row.endMillis(), row.node(), row.member(), row.wishes());
     }
 
     private <T> T execute(Supplier<T> statement) {

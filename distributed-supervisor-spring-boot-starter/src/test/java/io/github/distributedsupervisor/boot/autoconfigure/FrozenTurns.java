@@ -72,9 +72,9 @@ final class FrozenTurns implements AutoCloseable {
         under(ONE).restore(ofApplication);
         insert(5, ofApplication);
 
-        assertThat(leases.end(lease(ONE, 1))).isFalse();
         insert(6, ofLease.get(0));
         assertThat(leases.end(lease(ONE, 2))).isTrue();
+        leases.rollBackTurnsOf(ONE);
 
         await().atMost(Duration.ofSeconds(5))
                 .until(() -> !ofLease.get(0).isValid(1) && !ofLease.get(1).isValid(1));

@@ -28,7 +28,7 @@ interface LeaseStoreContract {
     void withStores(Consumer<Function<String, Stores>> test);
 
     static LeaseRow lease(String id, long beat) {
-        return new LeaseRow(id, beat, 1_500, ClusterDatabaseContract.B, "member-" + id, false, Map.of());
+        return new LeaseRow(id, beat, 1_500, ClusterDatabaseContract.B, "member-" + id, Map.of());
     }
 
     @Test
@@ -40,7 +40,7 @@ interface LeaseStoreContract {
             assertThat(own.begin(lease(ONE, 1))).isEqualTo(new Reading(List.of(lease(ONE, 1)), Group.NONE));
             assertThat(other.begin(lease(TWO, 1)).leases()).containsExactlyInAnyOrder(lease(ONE, 1), lease(TWO, 1));
 
-            LeaseRow wishing = new LeaseRow(ONE, 4, 3_000, "node", "merged", true, Map.of("cart:1", TWO));
+            LeaseRow wishing = new LeaseRow(ONE, 4, 3_000, "node", "merged", Map.of("cart:1", TWO));
             assertThat(own.renew(wishing).leases()).containsExactlyInAnyOrder(wishing, lease(TWO, 1));
             for (long late : List.of(3L, 4L)) {
                 assertThat(own.renew(lease(ONE, late)).leases()).containsExactlyInAnyOrder(wishing, lease(TWO, 1));
@@ -87,7 +87,7 @@ interface LeaseStoreContract {
                 Map<String, String> wishes = IntStream.range(0, LeaseRow.MOST_WISHES)
                         .boxed()
                         .collect(Collectors.toMap(number -> number + letters.repeat(200), number -> TWO));
-                LeaseRow row = new LeaseRow(ONE, ++beat, 1_500, ClusterDatabaseContract.B, "", true, wishes);
+                LeaseRow row = new LeaseRow(ONE, ++beat, 1_500, ClusterDatabaseContract.B, "", wishes);
 
                 assertThat(leases.renew(row).leases()).containsExactly(row);
             }

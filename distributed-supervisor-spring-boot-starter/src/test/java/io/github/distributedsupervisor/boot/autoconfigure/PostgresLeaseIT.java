@@ -201,6 +201,7 @@ class PostgresLeaseIT {
                 Connection frozen = turns.begin(TWO);
 
                 assertThat(leases.end(lease(TWO, 1))).isTrue();
+                leases.rollBackTurnsOf(TWO);
 
                 assertThat(frozen.isValid(1)).isTrue();
                 assertThat(leases.begin(lease(ONE, 1)).leases()).containsExactly(lease(ONE, 1));

@@ -46,6 +46,7 @@ final class ShortLeaseKeeper {
     private final Time time;
     private final Timer thread;
     private final Executor database;
+    private final Executor rollbacks;
     private final AtomicBoolean hurried = new AtomicBoolean();
     private final CompletableFuture<Boolean> withdrawn = new CompletableFuture<>();
 
@@ -83,6 +84,7 @@ final class ShortLeaseKeeper {
         this.time = guard.lease().time();
         this.thread = thread;
         this.database = context.threads().ownThread("short-lease");
+        this.rollbacks = context.threads().ownThread("rollback");
     }
 
     void start() {
@@ -193,7 +195,6 @@ final class ShortLeaseKeeper {
                 times.endMillis(),
                 guard.setup.id(),
                 context.directory().self(),
-                false,
                 leases.wishes.next(time.millis()));
         Set<String> known = leases.watch.beginRead();
         Lease.Moment sent = own.lease().now();
@@ -281,9 +282,10 @@ final class ShortLeaseKeeper {
                 .ifPresent(row -> call(() -> store.end(row), deleted -> {
                     if (deleted) {
                         LOG.info("the short lease of {} has ended", LogText.of(leases.addressOf(row)));
+                        rollbacks.execute(() -> store.rollBackTurnsOf(row.id()));
                         leases.deleted(row);
                         afterEnd();
-                        endNext();
+                        again = true; // the own lease must not lapse while this node ends many others
                     }
                 }));
     }

@@ -20,7 +20,7 @@ class LeaseWatchTest {
     private long now = 10_000;
 
     static LeaseRow row(String id, long beat, Map<String, String> wishes) {
-        return new LeaseRow(id, beat, TIMES.endMillis(), "node-" + id, "member", false, wishes);
+        return new LeaseRow(id, beat, TIMES.endMillis(), "node-" + id, "member", wishes);
     }
 
     private boolean readAfter(long millis, long beat) {

@@ -186,13 +186,13 @@ public final class JdbcLeaseStore implements LeaseStore {
 
     @Override
     public boolean end(LeaseRow still) {
-        boolean ended =
-                runner.write("DELETE FROM " + table + Owner.WHERE + " AND beat = ?", key, still.id(), still.beat());
-        if (ended) {
-            quietly(() -> dialect.transactions()
-                    .rollBackTurnsOf(still.id(), checks::query, sql -> quietly(() -> checks.touch(sql))));
-        }
-        return ended;
+        return runner.write("DELETE FROM " + table + Owner.WHERE + " AND beat = ?", key, still.id(), still.beat());
+    }
+
+    @Override
+    public void rollBackTurnsOf(String id) {
+        quietly(() ->
+                dialect.transactions().rollBackTurnsOf(id, checks::query, sql -> quietly(() -> checks.touch(sql))));
     }
 
     /** The server ends such a transaction by itself when it has been idle for long enough. */

@@ -14,8 +14,7 @@ import java.util.UUID;
 /** How a short lease fits into the columns of {@code supervisor_group}. */
 final class LeaseColumns {
 
-    private static final String BUSY = "busy";
-    private static final String IDLE = "idle";
+    private static final String FIRST_WORD = "lease";
     private static final int WORDS_BEFORE_WISHES = 3;
 
     private LeaseColumns() {}
@@ -31,7 +30,7 @@ final class LeaseColumns {
 
     /** The column {@code nodes}. */
     static String textOf(LeaseRow row) {
-        StringBuilder text = new StringBuilder(String.join(" ", row.busy() ? BUSY : IDLE, row.node(), row.member()));
+        StringBuilder text = new StringBuilder(String.join(" ", FIRST_WORD, row.node(), row.member()));
         new TreeMap<>(row.wishes())
                 .forEach((name, holder) -> text.append(' ')
                         .append(URLEncoder.encode(name, StandardCharsets.UTF_8))
@@ -46,8 +45,8 @@ final class LeaseColumns {
      */
     static LeaseRow rowOf(String id, long beat, long endMillis, String text) {
         String[] words = text.split(" ", -1);
-        if (words.length < WORDS_BEFORE_WISHES || !(words[0].equals(BUSY) || words[0].equals(IDLE))) {
-            return new LeaseRow(id, beat, endMillis, "", "", true, Map.of());
+        if (words.length < WORDS_BEFORE_WISHES || !words[0].equals(FIRST_WORD)) {
+            return new LeaseRow(id, beat, endMillis, "", "", Map.of());
         }
         Map<String, String> wishes = new HashMap<>();
         for (int place = WORDS_BEFORE_WISHES; place < words.length; place++) {
@@ -56,6 +55,6 @@ final class LeaseColumns {
                 wishes.put(URLDecoder.decode(wish[0], StandardCharsets.UTF_8), wish[1]);
             }
         }
-        return new LeaseRow(id, beat, endMillis, words[1], words[2], words[0].equals(BUSY), wishes);
+        return new LeaseRow(id, beat, endMillis, words[1], words[2], wishes);
     }
 }
