@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.bridge.TenantUpgrade;
@@ -58,6 +60,9 @@ public final class RegistryWhereabouts implements Whereabouts {
     private final Timer timer;
     private final Tenants tenants;
     private final Executor blocking;
+
+    /** The children whose rows are not read for a notification now. A pause of the channel would delay calls too. */
+    private final Set<String> resting = ConcurrentHashMap.newKeySet();
 
     /** See {@code DirectPath#wake}. */
     public interface DirectWake {
@@ -223,6 +228,9 @@ public final class RegistryWhereabouts implements Whereabouts {
         if (isHere(name)) {
             return CompletableFuture.completedFuture(Found.at(directory.self()));
         }
+        if (!called && resting.contains(name)) {
+            return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
+        }
         Wanted wanted = new Wanted(name, creates, called, new CompletableFuture<>());
         if (!mayBeLeased(name)) {
             return searchInMap(wanted);
@@ -281,11 +289,19 @@ public final class RegistryWhereabouts implements Whereabouts {
         return direct.wake(name, wanted.creates(), wanted.called())
                 .thenComposeAsync(
                         reply -> switch (reply.status()) {
-                            case RETRY -> CompletableFuture.completedFuture(Found.ON_ITS_WAY);
+                            case RETRY -> afterRetry(wanted, reply.number());
                             case DECLINED -> afterDeclined(wanted, reply);
                             default -> interpret(name, reply);
                         },
                         Runnable::run);
+    }
+
+    private CompletableFuture<Found> afterRetry(Wanted wanted, long restMillis) {
+        String name = wanted.name();
+        if (restMillis > 0 && !wanted.called() && resting.add(name)) {
+            timer.after(restMillis, () -> resting.remove(name));
+        }
+        return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
     }
 
     /** A new child can decline its start too. */

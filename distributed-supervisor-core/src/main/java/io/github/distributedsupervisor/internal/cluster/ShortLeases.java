@@ -119,6 +119,14 @@ public interface ShortLeases {
         return Long.MAX_VALUE;
     }
 
+    /**
+     * The members that may still run a method of a listener: each has a short lease, or has lost it too recently. Null while that
+     * is not known, as beside nodes of 0.7.0.
+     */
+    default @Nullable Set<String> membersThatMayListen() {
+        return null;
+    }
+
     default Situation situation() {
         return Situation.USUAL;
     }

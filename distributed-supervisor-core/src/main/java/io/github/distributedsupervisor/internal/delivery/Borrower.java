@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import java.util.Optional;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
@@ -61,6 +63,12 @@ public final class Borrower {
     /** By listener, the last question. Its answer must stay true, so no earlier loan may begin. */
     private final Map<String, LoanRequest> questions = new HashMap<>();
 
+    /**
+     * By listener, the short lease of this node at that question. Its loans begin only under that one, because the lender gives
+     * them up some time after the end of a lease, and they may still be on their way.
+     */
+    private final Map<String, Optional<ShortLeases.Own>> askedUnder = new HashMap<>();
+
     /** By listener, when its last question came. */
     private final Map<String, Long> askedAtNanos = new HashMap<>();
 
@@ -76,13 +84,15 @@ public final class Borrower {
         final List<Event> events;
         final ListenerParts parts;
         final RunningMethods methods;
+        final Optional<ShortLeases.Own> lease;
 
         /** Whether an answer has named it, so that perhaps nobody waits for its result. */
         boolean wasNamed;
 
         boolean wasReported;
 
-        Loan(LoanRequest.Lend request, ListenerParts parts) {
+        Loan(LoanRequest.Lend request, ListenerParts parts, Optional<ShortLeases.Own> lease) {
+            this.lease = lease;
             this.request = request;
             this.events = request.events().stream()
                     .map(bytes -> LentEvents.of(request.listener(), bytes))
@@ -117,7 +127,10 @@ public final class Borrower {
     }
 
     private synchronized NodeReply answer(LoanRequest.AskLoans question, ListenerType type) {
-        questions.merge(question.listener(), question, (last, next) -> isBefore(last, next) ? next : last);
+        LoanRequest latest = questions.merge(question.listener(), question, (last, next) -> isBefore(last, next) ? next : last);
+        if (latest.equals(question) && question.interruptsBelow() == 0) { // nobody waits for the answer to an interruption
+            askedUnder.put(question.listener(), shortLease());
+        }
         askedAtNanos.put(question.listener(), context.time().nanos());
         List<List<Event>> attempts = new ArrayList<>();
         stopping.forEach((running, listener) -> {
@@ -183,12 +196,18 @@ public final class Borrower {
         return one.incarnation() == incarnation ? one.number() < number : one.incarnation() < incarnation;
     }
 
+    private Optional<ShortLeases.Own> shortLease() {
+        return Optional.ofNullable(context.leases().shortLeases().own());
+    }
+
     private synchronized boolean begin(LoanRequest.Lend request, ListenerType type, Consumer<NodeReply> replyTo) {
         LoanRequest question = questions.get(request.listener());
         ProcessOwner owner = host.owner();
+        Optional<ShortLeases.Own> lease = shortLease();
         if (closed
                 || question == null
                 || isBefore(request, question)
+                || !lease.equals(askedUnder.get(request.listener()))
                 || context.directory().state() != NodeState.READY
                 || !services.permit().getAsBoolean()
                 || owner.outage() != null) {
@@ -206,7 +225,7 @@ public final class Borrower {
                         owner,
                         transactions,
                         table,
-                        threads));
+                        threads), lease);
         threads.execute(() -> replyTo.accept(run(loan)));
         loans.add(loan);
         readyAtMillis = context.time().millis();
@@ -267,9 +286,8 @@ public final class Borrower {
     /** Holds no lock meanwhile, because an interruption may close a channel, which blocks. */
     private void look() {
         List<Loan> running = currentLoans();
-        if (mustEnd()) {
-            running.forEach(loan -> loan.methods.interruptAll());
-        }
+        boolean all = mustEnd();
+        running.stream().filter(loan -> all || !loan.lease.equals(shortLease())).forEach(loan -> loan.methods.interruptAll());
         running.forEach(this::reportIfStuck);
         synchronized (this) {
             isWatching = false;
@@ -281,12 +299,15 @@ public final class Borrower {
         return List.copyOf(loans);
     }
 
-    /** Others may count on the end of the attempts when the lease is over, and a drain waits for them. */
+    /**
+     * Others count on the end of the attempts when the listeners of this node stop, and a drain waits for them. A short lease that has
+     * only just lapsed ends none.
+     */
     private synchronized boolean mustEnd() {
         long now = context.time().millis();
         readyAtMillis = context.directory().state() == NodeState.READY ? now : readyAtMillis;
         boolean isLate = now - readyAtMillis > context.settings().drainTimeout().toMillis() * 3 / 4;
-        return isLate || !services.permit().getAsBoolean();
+        return isLate || !context.leases().holds() || host.leaseStops().stopsListeners();
     }
 
     /** The node of the listener reports it too, but cannot see the stack. */

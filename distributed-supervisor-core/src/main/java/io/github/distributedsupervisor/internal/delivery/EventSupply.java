@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.turn.hosting.Reception;
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
+import io.github.distributedsupervisor.internal.support.NodeKillers;
 import io.github.distributedsupervisor.internal.bridge.EventRows;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
@@ -27,8 +30,11 @@ final class EventSupply implements RemoteDispatcher.Reader {
     /** Precedes the first few retries after a conflict, for which the row gets no delay. */
     private static final long AFTER_CONFLICT = 50 * Step.MILLI;
 
-    /** If an event killed the node sooner after a failover, the whole listener would be quarantined instead of that event. */
-    private static final long AFTER_FAILOVER = 3_000 * Step.MILLI;
+    /** If an event killed two nodes in a row just after the listener's start, the whole listener would be quarantined. */
+    private static final long AFTER_EARLY_LOSS = 3_000 * Step.MILLI;
+
+    /** In this time, the other children of a lost node start elsewhere and prove harmless. */
+    private static final long AFTER_SECOND_LOSS = 5_000 * Step.MILLI;
 
     private final ListenerParts parts;
     private final Changes changes;
@@ -46,6 +52,9 @@ final class EventSupply implements RemoteDispatcher.Reader {
     /** The events that may have been running on a lost node if they were due by then, with that time in epoch millis. */
     private final Map<Long, Long> suspects = new HashMap<>();
 
+    /** The suspects that have waited after a further loss. */
+    private final Set<Long> rested = new HashSet<>();
+
     /** The publishers that were purged during the read that is under way. */
     private final Set<String> recalled = new HashSet<>();
 
@@ -54,7 +63,7 @@ final class EventSupply implements RemoteDispatcher.Reader {
     /** The events for one call of the method. A suspect comes alone. */
     record Next(List<Event> events, boolean suspected) {}
 
-    EventSupply(ListenerParts parts, Changes changes, long failedOverAt) {
+    EventSupply(ListenerParts parts, Changes changes, Reception reception) {
         EventRows rows = parts.table().events();
         this.parts = parts;
         this.changes = changes;
@@ -68,8 +77,8 @@ final class EventSupply implements RemoteDispatcher.Reader {
         this.batch = BATCH + parts.type().concurrency() * batches.size;
         this.readAhead =
                 new ReadAhead(batch, parts.type().interval(), parts.time().nanos());
-        this.failedOverAt = failedOverAt;
-        this.reads = new Step(parts, changes, 1, failedOverAt > 0 ? AFTER_FAILOVER : 0);
+        this.failedOverAt = reception.failedOverAt();
+        this.reads = new Step(parts, changes, 1, failedOverAt > 0 && reception.mayHaveKilledHost() ? AFTER_EARLY_LOSS : 0);
     }
 
     // ---- reading
@@ -127,13 +136,23 @@ final class EventSupply implements RemoteDispatcher.Reader {
             }
             for (Event event : found.events()) {
                 known.put(event.id(), event.key());
-                ready.add(asQueued(event), now, isSuspect(event) ? null : batches.groupOf(event.row()));
+                if (hasLostSeveralNodes(event) && rested.add(event.id())) {
+                    changes.after(AFTER_SECOND_LOSS, () -> readAgain(event));
+                } else {
+                    ready.add(asQueued(event), now, isSuspect(event) ? null : batches.groupOf(event.row()));
+                }
             }
             recalled.forEach(this::forget);
             readAhead.readEnded(began, now);
             hasRead = true;
             reads.pause(found.pause());
         };
+    }
+
+    /** Such an event might kill the next node just when the other children have started there again, and they would be blamed. */
+    private boolean hasLostSeveralNodes(Event event) {
+        return isSuspect(event)
+                && NodeKillers.isSuspect(RetryRules.of(event.row(), parts.table(), parts.time()).losses(true));
     }
 
     /** The events of a failed batch count as retries, so that their many calls take turns with the later batches. */
@@ -151,6 +170,7 @@ final class EventSupply implements RemoteDispatcher.Reader {
         List<Event> events = ready.next(places);
         Next next = new Next(events, isSuspect(events.get(0)));
         events.forEach(event -> suspects.remove(event.id()));
+        events.forEach(event -> rested.remove(event.id()));
         readAhead.attemptBegins(parts.time().nanos());
         return next;
     }
@@ -174,7 +194,7 @@ final class EventSupply implements RemoteDispatcher.Reader {
     /** Another node has refused the attempt, or has not told its result. */
     void returned(List<Event> call) {
         ready.ended(call);
-        call.forEach(event -> release(event.id(), () -> readAgain(event)));
+        call.forEach(this::readAgain);
     }
 
     /** The deletion or the failure of an event has committed. */
@@ -203,24 +223,15 @@ final class EventSupply implements RemoteDispatcher.Reader {
     @Override
     public Runnable inherit(long id, long key) {
         known.put(id, key);
-        return () -> release(id, () -> {
+        return () -> {
             known.remove(id);
             source.hinted();
-        });
+        };
     }
 
     @Override
     public void suspect(Set<Long> ids) {
         ids.forEach(id -> suspects.put(id, Long.MAX_VALUE));
-    }
-
-    /** An event of a lost node waits, or it might kill the next one just when the other children have started there. */
-    private void release(long id, Runnable release) {
-        if (suspects.getOrDefault(id, 0L) == Long.MAX_VALUE) {
-            changes.after(AFTER_FAILOVER, release);
-        } else {
-            release.run();
-        }
     }
 
     // ---- purges

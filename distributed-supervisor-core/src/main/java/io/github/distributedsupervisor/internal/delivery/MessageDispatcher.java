@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.bridge.FairShareGate;
 import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
@@ -40,6 +41,9 @@ public final class MessageDispatcher {
 
     /** After this time, the start of a receiver may have failed. */
     private static final long START_MILLIS = 250;
+
+    /** After this time, a read of the map may wait for a node that has fallen silent. */
+    private static final long MAP_MILLIS = 500;
 
     private final MessageParts parts;
     private final NodeContext context;
@@ -129,13 +133,18 @@ public final class MessageDispatcher {
         hint.again = false;
         watch(hint);
         watchStart(hint, context.time().epochMillis(), START_MILLIS);
-        if (creates && !channels.hasRoute(hint.receiver)) {
-            var unused = CompletableFuture.completedFuture(hint.receiver)
-                    .thenComposeAsync(context.lookup()::isKnownAwake, Runnable::run)
+        if (creates && !channels.hasRoute(hint.receiver) && !mapMayHang()) {
+            CompletableFuture<Boolean> isAwake = CompletableFuture.completedFuture(hint.receiver)
+                    .thenComposeAsync(context.lookup()::isKnownAwake, Runnable::run);
+            var unused = context.threads().timer().limit(isAwake, MAP_MILLIS)
                     .whenCompleteAsync((awake, failure) -> send(hint, Boolean.FALSE.equals(awake)), parts.blocking());
         } else {
             send(hint, false);
         }
+    }
+
+    private boolean mapMayHang() {
+        return context.leases().shortLeases().mapMayHang();
     }
 
     /** A late answer loses its place if this node could run another receiver. Otherwise the hosts are probably just busy. */
@@ -157,8 +166,8 @@ public final class MessageDispatcher {
     /** A receiver that cannot start loses its place, so that it does not hold up the others of its type. */
     private void watchStart(Hint hint, long since, long afterMillis) {
         hint.watchOfStart = context.threads().timer().after(afterMillis, () -> {
-            var unused = context.lookup()
-                    .hint(hint.receiver)
+            RecordLookup records = context.lookup();
+            var unused = (mapMayHang() ? records.readRow(hint.receiver) : records.hint(hint.receiver))
                     .whenCompleteAsync(
                             (record, failure) -> {
                                 if (hint.closed) {

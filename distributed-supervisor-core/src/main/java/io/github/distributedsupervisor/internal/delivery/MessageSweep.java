@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -170,14 +171,17 @@ public final class MessageSweep {
 
     /**
      * Nobody asks for what a sweep finds, so only the build with the traffic looks after it. All its nodes see the same
-     * page. Each takes the names that it coordinates, and helps the others when it has none.
+     * page. Each takes the names that it coordinates, and those of silent nodes. It helps the others when it has none.
      */
     private List<String> shareOf(String type, List<String> due) {
         if (due.isEmpty()) {
             return due;
         }
         NodeDirectory directory = context.directory();
-        Set<String> others = new HashSet<>(directory.view().nodesFor(type, null));
+        ClusterView view = directory.view();
+        Set<String> fit = new HashSet<>(view.members());
+        fit.removeAll(context.leases().shortLeases().situation().unfit());
+        Set<String> others = new HashSet<>(view.among(fit).nodesFor(type, null));
         if (others.stream().anyMatch(directory::isOfOtherBuild)) {
             return List.of();
         }

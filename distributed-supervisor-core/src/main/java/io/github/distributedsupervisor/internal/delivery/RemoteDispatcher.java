@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One node chooses the events of a listener, but alone it would work off a backlog slowly. This class lends attempts to
  * other nodes, and tracks them so that the order and the limits still hold. An attempt counts until its node has said
- * that it is over, or until the cluster agrees that this node runs nothing. So do those of earlier instances, for which
+ * that it is over, or until that node is known to run nothing. So do those of earlier instances, for which
  * a new one asks all nodes before it reads. Its {@link ParallelReader} guards it. Times are in nanoseconds.
  */
 final class RemoteDispatcher {
@@ -120,10 +120,18 @@ final class RemoteDispatcher {
         boolean hasListener;
         boolean takes;
 
+        /** Whether it has refused a loan since the last question. It may have another short lease, which needs a new one. */
+        boolean hasRefused;
+
         /** How many rests it has had since it last ran an attempt. */
         int rests;
 
         long restsUntil;
+
+        /** No loan follows an open question. Both could reach a paused node after the loan was given up, and it would then begin. */
+        boolean takesNow() {
+            return takes && !isAsked;
+        }
     }
 
     private final String name;
@@ -188,7 +196,7 @@ final class RemoteDispatcher {
     int room() {
         int room = 0;
         for (Peer peer : peers.values()) {
-            room += isSlow && peer.takes ? Math.max(0, placesOfNode - peer.loans.size()) : 0;
+            room += isSlow && peer.takesNow() ? Math.max(0, placesOfNode - peer.loans.size()) : 0;
         }
         return room;
     }
@@ -199,7 +207,7 @@ final class RemoteDispatcher {
         String found = null;
         int least = isSlow ? Math.min(fewerThan, placesOfNode) : 0;
         for (Map.Entry<String, Peer> each : peers.entrySet()) {
-            if (each.getValue().takes && each.getValue().loans.size() < least) {
+            if (each.getValue().takesNow() && each.getValue().loans.size() < least) {
                 found = each.getKey();
                 least = each.getValue().loans.size();
             }
@@ -251,7 +259,7 @@ final class RemoteDispatcher {
                 peers.remove(node);
             } else if (isWitness
                     && !peer.isAsked
-                    && (!peer.hasAnswered || peer.loans.stream().anyMatch(loan -> loan.isInDoubt))) {
+                    && (!peer.hasAnswered || (peer.hasRefused && peer.takes) || peer.loans.stream().anyMatch(loan -> loan.isInDoubt))) {
                 ask(node, peer);
             }
         });
@@ -261,6 +269,7 @@ final class RemoteDispatcher {
     private void ask(String node, Peer peer) {
         List<Loan> inDoubt = peer.loans.stream().filter(loan -> loan.isInDoubt).toList();
         peer.isAsked = true;
+        peer.hasRefused = false;
         send(node, new LoanRequest.AskLoans(name, incarnation, ++lastNumber, 0), reply -> {
             peer.isAsked = false;
             if (reply == null || reply.status() == NodeReply.Status.RETRY) {
@@ -312,6 +321,7 @@ final class RemoteDispatcher {
             } else if (reply == null) {
                 loan.isInDoubt = true;
             } else {
+                peer.hasRefused = true;
                 if (suspected) {
                     reader.suspect(ids);
                 }

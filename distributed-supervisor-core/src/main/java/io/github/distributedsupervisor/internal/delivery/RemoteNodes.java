@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import org.jspecify.annotations.Nullable;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -30,9 +32,25 @@ record RemoteNodes(NodeContext context, Borrower own) implements RemoteDispatche
         ClusterView view = directory.view();
         Set<String> witnesses = new HashSet<>(context.takeovers().witnesses(view));
         witnesses.add(view.self()); // it may have borrowed from the last instance
-        Set<String> takers = view.nodesFor(type);
+        ShortLeases leases = context.leases().shortLeases();
+        Set<String> unfit = leases.situation().unfit();
+        boolean isClear = context.takeovers().isClear(view.members());
+        Set<String> listening = isClear && unfit.isEmpty() ? null : leases.membersThatMayListen();
+        if (listening != null) { // the short leases tell sooner than Hazelcast and the list of active nodes
+            witnesses.removeIf(node -> !listening.contains(node) && isSilent(leases.lineTo(node)));
+            isClear |= witnesses.containsAll(listening);
+        }
+        Set<String> takers = leases.holds() ? view.nodesFor(type) : new HashSet<>();
+        takers.removeAll(unfit);
         takers.removeIf(node -> node.equals(view.self()) || directory.isOfOtherBuild(node) || directory.isSilent(node));
-        return new RemoteDispatcher.View(witnesses, takers, context.takeovers().isClear(view.members()));
+        return new RemoteDispatcher.View(witnesses, takers, isClear);
+    }
+
+    private static boolean isSilent(ShortLeases.@Nullable Line line) {
+        if (line != null) {
+            line.ping(); // it may have answered the last one, and fallen silent since
+        }
+        return line != null && line.isSilent();
     }
 
     @Override

@@ -26,8 +26,8 @@
  *   <li><b>The bound for all listeners follows the pool.</b> The library cannot see which methods use the database, and
  *       {@code PoolGate} must not let a slow provider stop the others.
  *   <li><b>After a failover, the events of the first batch are suspects</b>, and their attempts are noted in advance.
- *       The listener begins 3 s late, so that an event which kills the node at once does not put the whole child into
- *       quarantine.
+ *       If the listener had only just started on the lost node, it begins 3 s late, so that an event which kills nodes at once
+ *       does not put the whole child into quarantine. For the sake of other children, an event waits 5 s after its second loss.
  * </ul>
  *
  * <p>{@code messages.pml} checks the first two rules with {@code LISTENER}.
@@ -55,7 +55,11 @@
  * node that has the fewest, whose {@code Borrower} begins it at once or refuses it.
  *
  * <ul>
- *   <li><b>A loan keeps its place and its key</b> until its node says that it is over, or the lease of that node has ended.
+ *   <li><b>A loan keeps its place and its key</b> until its node says that it is over, or has certainly interrupted it. A borrower
+ *       does that when it stops its own listeners, so the lender waits as long after the end of its short lease as their successors do.
+ *       If the borrower keeps that lease, as in a network partition, the list of active nodes decides.
+ *   <li><b>A loan begins only under the short lease of the last question</b>, and none is sent while a question is open. So
+ *       a loan that was given up does not begin on a node that wakes and gets a new lease.
  *   <li><b>A new instance asks all nodes before it reads</b>, and takes over the loans that still run.
  *   <li><b>A concurrency that is set counts the attempts of an abandoned child too</b>, until their methods return.
  *   <li><b>A node refuses a loan that a question has overtaken</b>, so its answer stays true.

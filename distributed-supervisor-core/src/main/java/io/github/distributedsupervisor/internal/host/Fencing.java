@@ -22,7 +22,7 @@ public final class Fencing {
     private final ControlThread threads;
     private final HostParts.Node node;
     private boolean on;
-    private boolean onForListeners;
+    private volatile boolean onForListeners;
     /** Stays when the fencing ends, because a child may stop later. */
     private @Nullable Keeper keeper;
 
@@ -83,6 +83,11 @@ public final class Fencing {
     /** Like {@link #begin} and {@link #end}, for the listeners alone. */
     void setForListeners(boolean now) {
         onForListeners = now;
+    }
+
+    /** Any thread. */
+    boolean isOnForListeners() {
+        return onForListeners;
     }
 
     /** Keeps the state with which a fenced child has stopped. */

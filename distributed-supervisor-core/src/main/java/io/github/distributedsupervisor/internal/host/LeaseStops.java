@@ -54,6 +54,11 @@ public final class LeaseStops {
         leased().stream().filter(child -> child.process().isListener()).forEach(this::fence);
     }
 
+    /** Whether that has happened since the last {@link #goOn}. Any thread. */
+    public boolean stopsListeners() {
+        return life.fencing.isOnForListeners();
+    }
+
     /** A stop gives up the answers that wait for a commit. So a turn that is running first gets as long as its caller waits. */
     public void stopWithoutLease(Fencing.Keeper keeper) {
         life.fencing.keepIn(keeper);

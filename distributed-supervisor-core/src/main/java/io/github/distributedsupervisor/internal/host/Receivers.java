@@ -107,6 +107,11 @@ public final class Receivers {
             }
 
             @Override
+            public boolean mayHaveKilledHost() {
+                return child.record().history().suspicion().deaths() > 0;
+            }
+
+            @Override
             public void forgetFailover() {
                 child.failedOverAt = 0;
             }

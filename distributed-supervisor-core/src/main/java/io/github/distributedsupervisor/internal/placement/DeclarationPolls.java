@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.placement;
 
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.placement.decisions.Declarations;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -84,6 +85,10 @@ public final class DeclarationPolls {
         silent.remove(context.directory().self());
         List<CompletableFuture<?>> answers = new ArrayList<>();
         for (String member : List.copyOf(silent)) {
+            ShortLeases.Line line = context.leases().shortLeases().lineTo(member);
+            if (line != null && line.isGone()) {
+                continue; // the start of an entity may wait for this poll
+            }
             Known before = known.get(member);
             answers.add(context.peers()
                     .answer(member, new Query.Declared(before == null ? 0 : before.id()), ANSWER_MILLIS)

@@ -37,6 +37,9 @@ public final class DirectPath {
     /** A child may take long to start, and its calls can wait in its mailbox. */
     private static final long START_MILLIS = 100;
 
+    /** A holder that is out of reach looks for its durable messages by itself, so their notifications need not hurry. */
+    private static final long NOTIFICATION_MILLIS = 1_000;
+
     private final NodeContext context;
     private final NodeDirectory directory;
     private final ShortLeases leases;
@@ -137,7 +140,7 @@ public final class DirectPath {
                 leases.wish(row);
                 replyTo.accept(NodeReply.RETRY);
             }
-            case WAIT -> replyTo.accept(NodeReply.RETRY);
+            case WAIT -> replyTo.accept(holder.lives() ? NodeReply.retryAfter(NOTIFICATION_MILLIS) : NodeReply.RETRY);
             case LEAVE -> replyTo.accept(LEFT);
         }
     }
@@ -157,8 +160,9 @@ public final class DirectPath {
 
     private void takeFromHolder(
             WakeDirectly request, ChildRecord row, LeaseHolder holder, Consumer<NodeReply> replyTo) {
-        if (holder.state() == LeaseHolder.State.ENDED && leases.waitMillis(row) > 0) {
-            replyTo.accept(NodeReply.RETRY); // the methods of a listener may still run
+        long waitMillis = holder.state() == LeaseHolder.State.ENDED ? leases.waitMillis(row) : 0;
+        if (waitMillis > 0) {
+            replyTo.accept(NodeReply.retryAfter(Math.min(waitMillis, NOTIFICATION_MILLIS))); // the methods of a listener may still run
             return;
         }
         Long ranMillis = DirectRules.ranMillis(row, holder);

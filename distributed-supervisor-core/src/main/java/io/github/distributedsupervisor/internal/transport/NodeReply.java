@@ -71,6 +71,11 @@ public record NodeReply(
         return new NodeReply(status, 0, null, null, Map.of(), null);
     }
 
+    /** Like {@link #RETRY}, if nothing will change for so long unless a caller asks. */
+    public static NodeReply retryAfter(long millis) {
+        return new NodeReply(Status.RETRY, millis, null, null, Map.of(), null);
+    }
+
     public static NodeReply ok(long incarnation) {
         return new NodeReply(Status.OK, incarnation, null, null, Map.of(), null);
     }

@@ -55,6 +55,10 @@ final class KnownLeases implements ShortLeases {
     private volatile long wishedMillis = LONG_AGO;
     private volatile long wishedOutsideMillis = LONG_AGO;
     private volatile long longestPauseMillis;
+
+    /** When a node may last have run listeners without a lease that this process has seen. */
+    private volatile long unwatchedMillis;
+
     private Set<String> standbys = Set.of();
 
     private record Links(LeasePolicy.Parts parts, ShortLeaseKeeper keeper) {}
@@ -92,6 +96,10 @@ final class KnownLeases implements ShortLeases {
     /** See {@link LeaseWatch#see}. */
     boolean see(Set<String> known, LeaseStore.Reading reading) {
         long now = time.millis();
+        // between two reads under one lease, no other lease can begin and be ended
+        if (!holds() || !reading.list().nodes().stream().allMatch(GroupSetup::knowsShortLeases)) {
+            unwatchedMillis = now;
+        }
         boolean anyEnded = watch.see(known, reading.leases(), now);
         Group list = reading.list();
         // a process that finds the list empty is about to take it, so its callers wait
@@ -291,6 +299,13 @@ final class KnownLeases implements ShortLeases {
         }
         long wait = watch.silentSince(promise.lease()) + promise.holdMillis() - time.millis();
         return promise.kind() == LeasePromise.Kind.LISTENER ? Math.max(0, wait) : 0;
+    }
+
+    @Override
+    public @Nullable Set<String> membersThatMayListen() {
+        long since = time.millis()
+                - Math.max(guard.promiseMillis(), guard.standing().row().holdMillis());
+        return holds() && unwatchedMillis <= since ? watch.membersRenewedAfter(since) : null;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.github.distributedsupervisor.internal.records.LeaseRow;
 import java.util.Collection;
 import java.util.HashMap;
@@ -41,10 +43,10 @@ final class LeaseWatch {
     record Seen(LeaseRow row, long stillMillis, long renewedMillis) {}
 
     /**
-     * @param node null if its row was never seen
-     * @param silentMillis its last renewal was sent before this time
+     * @param row null if it was never seen
+     * @param silentMillis its last renewal was sent before this time, unless its process has stopped its children and withdrawn it
      */
-    private record Ended(@Nullable String node, long silentMillis) {}
+    private record Ended(@Nullable LeaseRow row, long silentMillis) {}
 
     LeaseWatch(ShortLeaseTimes times) {
         this.longestStepMillis = times.periodMillis() * 3 / 2;
@@ -85,7 +87,7 @@ final class LeaseWatch {
                     last == null
                             ? new Ended(null, nowMillis)
                             : new Ended(
-                                    last.row().node(), nowMillis - last.row().endMillis()));
+                                    last.row(), nowMillis - last.row().endMillis()));
         }
         return !gone.isEmpty();
     }
@@ -99,7 +101,7 @@ final class LeaseWatch {
     synchronized void deleted(String id) {
         Map<String, Seen> rest = new HashMap<>(living);
         Seen last = Objects.requireNonNull(rest.remove(id));
-        ended.putIfAbsent(id, new Ended(last.row().node(), last.renewedMillis()));
+        ended.putIfAbsent(id, new Ended(last.row(), last.renewedMillis()));
         living = rest;
     }
 
@@ -115,7 +117,19 @@ final class LeaseWatch {
     /** The process of a lease that has ended; null if its row was never seen. */
     synchronized @Nullable String nodeOf(String id) {
         Ended known = ended.get(id);
-        return known == null ? null : known.node();
+        LeaseRow row = known == null ? null : known.row();
+        return row == null ? null : row.node();
+    }
+
+    /** The members of the living leases, and of those that may have been renewed after this time. */
+    synchronized Set<String> membersRenewedAfter(long millis) {
+        return Stream.concat(
+                        living.values().stream().map(Seen::row),
+                        ended.values().stream()
+                                .filter(each -> each.silentMillis() > millis)
+                                .flatMap(each -> Stream.ofNullable(each.row())))
+                .map(LeaseRow::member)
+                .collect(Collectors.toSet());
     }
 
     /** A time after the last renewal of a lease that has ended. */
