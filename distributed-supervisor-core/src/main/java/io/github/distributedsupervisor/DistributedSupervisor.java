@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * crashes, started on another node when its node dies, and moved with its state when nodes join or leave. Every node
  * can reach it by name.
  *
- * <p><b>One instance.</b> The database lets only one side of a network partition run children. Without a database, only
+ * <p><b>One instance.</b> The database lets only one side of a network partition run workers, jobs and listeners. An
+ * entity runs on one node of either side, and moves to its callers through the database. Without a database, only
  * a side with a {@linkplain Quorum majority} of the nodes runs them.
  *
  * <p><b>Delivery.</b> A message is executed at most once, unless its method has {@link Once} or a {@link RequestKey}.

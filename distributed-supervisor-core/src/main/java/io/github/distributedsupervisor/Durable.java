@@ -26,14 +26,15 @@ import java.lang.annotation.Target;
  *
  * <h2>Fast failover</h2>
  *
+ * <p>With {@code fastFailover}, a worker is held by the short lease of its node, as each entity is. This needs a factory that names the
+ * class of the worker, as those of the starter do.
+ *
  * <ul>
- *   <li><b>Reads fail while the database is down</b>, like calls that change the state.
- *   <li><b>Two instances can run at once</b>, until the old node notices that it is replaced: some seconds after a
- *       network partition, and for a worker up to the outage tolerance if all old nodes are cut off from the database. The old
- *       instance saves nothing. But it still runs methods, timers, reminders and listeners, calls other children, and
- *       emits the elements of {@code @Unconfirmed} streams. Do not use the attribute for a child that must be alone
- *       with a connection or a device. Before an effect outside the state, {@code context.checkpoint()} proves that the
- *       instance still had the child at that moment.
+ *   <li><b>All calls wait after about a second without the database</b>, also those that only read. After three leases, the worker
+ *       stops until the database is back.
+ *   <li><b>Two instances can exist at once.</b> The old one begins no turn and saves nothing, but a running method and its own threads
+ *       continue. Do not use the attribute for a child that must be alone with a connection or a device. Before an effect outside
+ *       the state, {@code context.checkpoint()} proves that the instance still had the child at that moment.
  * </ul>
  *
  * <p>A node that falls silent must first leave the cluster, which takes {@code cluster.heartbeat-timeout}. A child that
@@ -143,10 +144,9 @@ public @interface Durable {
     boolean transactional() default false;
 
     /**
-     * Whether another node takes the child as soon as its node has left the cluster, without waiting for the end of that node's
-     * lease. No answer then leaves before the child's row was written after its turn, so a replaced instance answers nothing.
-     * <b>A call that only reads costs a write, and fails while the database is down.</b> Two instances can exist for some time, so
-     * their timers and effects outside the state can overlap. It needs a database.
+     * Whether another node takes this worker as soon as its node has left the cluster and has lost its short lease, which takes 1.4 s
+     * by default. <b>Calls that only read then wait too while the database is down.</b> Two instances can exist for some time, so their
+     * effects outside the state can overlap. It has no effect on an entity, which always has that lease. It needs a database.
      *
      * @return false by default
      */

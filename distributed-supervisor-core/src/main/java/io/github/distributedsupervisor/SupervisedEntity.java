@@ -91,7 +91,7 @@ public @interface SupervisedEntity {
     boolean transactional() default true;
 
     /**
-     * See {@link Durable#fastFailover}.
+     * Has no effect, because each entity fails over as soon as its node has lost its short lease. See {@link Durable#fastFailover}.
      *
      * @return false by default
      */

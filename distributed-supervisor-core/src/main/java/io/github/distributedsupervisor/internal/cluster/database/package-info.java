@@ -19,8 +19,8 @@
  *       can be deleted.
  *   <li>After a lost member, a node compares the rows of all children that are awake. If it compared only its own
  *       partitions, it would miss those that migrate meanwhile.
- *   <li>Each answer of an agreement tells the age of the newest heartbeat, from which {@code ShortLease} counts. With
- *       the tolerance {@code forever}, entities and listeners run on.
+ *   <li>Entities need only the short lease, which {@code ShortLeaseKeeper} renews by the rules of {@code docs/design/short-lease.md}.
+ *       Listeners need both leases. So the tolerance does not apply to either, even if it is {@code forever}.
  *   <li>A job has the long tolerance only during a run, which begins when its row says so. The end of the run is saved
  *       like any change, after an outage if need be.
  * </ul>

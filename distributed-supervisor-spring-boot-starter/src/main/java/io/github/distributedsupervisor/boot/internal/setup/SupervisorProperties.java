@@ -49,7 +49,7 @@ import org.springframework.util.unit.DataSize;
  * @param minNodes Without a database, the fewest nodes that may run children. A majority is always needed. In
  *     Kubernetes, set a number above half of the replicas. Use the same value on all nodes.
  * @param lease Time for which a node that is cut off still runs its children. Other nodes start them after a third
- *     more. Use the same value on all nodes.
+ *     more. Entities move after about half of it. Use the same value on all nodes.
  * @param rebalance Moves of children to balance the nodes.
  * @param mailbox Limits for messages that wait.
  * @param maxMessageSize Maximum size of a message, an event, an answer or the arguments of a child.
