@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.calls;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.bridge.TenantUpgrade;
@@ -24,7 +22,9 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;

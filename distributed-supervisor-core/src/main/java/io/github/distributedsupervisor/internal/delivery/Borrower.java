@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import java.util.Optional;
-import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
@@ -9,6 +7,7 @@ import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.delivery.ListenerCall.Result;
 import io.github.distributedsupervisor.internal.host.ChildHost;
@@ -30,6 +29,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -127,8 +127,10 @@ public final class Borrower {
     }
 
     private synchronized NodeReply answer(LoanRequest.AskLoans question, ListenerType type) {
-        LoanRequest latest = questions.merge(question.listener(), question, (last, next) -> isBefore(last, next) ? next : last);
-        if (latest.equals(question) && question.interruptsBelow() == 0) { // nobody waits for the answer to an interruption
+        LoanRequest latest =
+                questions.merge(question.listener(), question, (last, next) -> isBefore(last, next) ? next : last);
+        if (latest.equals(question)
+                && question.interruptsBelow() == 0) { // nobody waits for the answer to an interruption
             askedUnder.put(question.listener(), shortLease());
         }
         askedAtNanos.put(question.listener(), context.time().nanos());
@@ -218,14 +220,8 @@ public final class Borrower {
         Loan loan = new Loan(
                 request,
                 new ListenerParts(
-                        request.listener(),
-                        request.incarnation(),
-                        type,
-                        services,
-                        owner,
-                        transactions,
-                        table,
-                        threads), lease);
+                        request.listener(), request.incarnation(), type, services, owner, transactions, table, threads),
+                lease);
         threads.execute(() -> replyTo.accept(run(loan)));
         loans.add(loan);
         readyAtMillis = context.time().millis();
@@ -287,7 +283,9 @@ public final class Borrower {
     private void look() {
         List<Loan> running = currentLoans();
         boolean all = mustEnd();
-        running.stream().filter(loan -> all || !loan.lease.equals(shortLease())).forEach(loan -> loan.methods.interruptAll());
+        running.stream()
+                .filter(loan -> all || !loan.lease.equals(shortLease()))
+                .forEach(loan -> loan.methods.interruptAll());
         running.forEach(this::reportIfStuck);
         synchronized (this) {
             isWatching = false;

@@ -1,14 +1,14 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.internal.turn.hosting.Reception;
-import io.github.distributedsupervisor.internal.bridge.RetryRules;
-import io.github.distributedsupervisor.internal.support.NodeKillers;
 import io.github.distributedsupervisor.internal.bridge.EventRows;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.RetryRules;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MdcHeader;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
+import io.github.distributedsupervisor.internal.support.NodeKillers;
+import io.github.distributedsupervisor.internal.turn.hosting.Reception;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -78,7 +78,8 @@ final class EventSupply implements RemoteDispatcher.Reader {
         this.readAhead =
                 new ReadAhead(batch, parts.type().interval(), parts.time().nanos());
         this.failedOverAt = reception.failedOverAt();
-        this.reads = new Step(parts, changes, 1, failedOverAt > 0 && reception.mayHaveKilledHost() ? AFTER_EARLY_LOSS : 0);
+        this.reads =
+                new Step(parts, changes, 1, failedOverAt > 0 && reception.mayHaveKilledHost() ? AFTER_EARLY_LOSS : 0);
     }
 
     // ---- reading
@@ -152,7 +153,8 @@ final class EventSupply implements RemoteDispatcher.Reader {
     /** Such an event might kill the next node just when the other children have started there again, and they would be blamed. */
     private boolean hasLostSeveralNodes(Event event) {
         return isSuspect(event)
-                && NodeKillers.isSuspect(RetryRules.of(event.row(), parts.table(), parts.time()).losses(true));
+                && NodeKillers.isSuspect(
+                        RetryRules.of(event.row(), parts.table(), parts.time()).losses(true));
     }
 
     /** The events of a failed batch count as retries, so that their many calls take turns with the later batches. */

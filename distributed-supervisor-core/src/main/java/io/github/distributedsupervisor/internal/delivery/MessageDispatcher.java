@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.bridge.FairShareGate;
 import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
@@ -12,6 +11,7 @@ import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.spi.MessageCodec;
@@ -136,7 +136,9 @@ public final class MessageDispatcher {
         if (creates && !channels.hasRoute(hint.receiver) && !mapMayHang()) {
             CompletableFuture<Boolean> isAwake = CompletableFuture.completedFuture(hint.receiver)
                     .thenComposeAsync(context.lookup()::isKnownAwake, Runnable::run);
-            var unused = context.threads().timer().limit(isAwake, MAP_MILLIS)
+            var unused = context.threads()
+                    .timer()
+                    .limit(isAwake, MAP_MILLIS)
                     .whenCompleteAsync((awake, failure) -> send(hint, Boolean.FALSE.equals(awake)), parts.blocking());
         } else {
             send(hint, false);

@@ -259,7 +259,9 @@ final class RemoteDispatcher {
                 peers.remove(node);
             } else if (isWitness
                     && !peer.isAsked
-                    && (!peer.hasAnswered || (peer.hasRefused && peer.takes) || peer.loans.stream().anyMatch(loan -> loan.isInDoubt))) {
+                    && (!peer.hasAnswered
+                            || (peer.hasRefused && peer.takes)
+                            || peer.loans.stream().anyMatch(loan -> loan.isInDoubt))) {
                 ask(node, peer);
             }
         });

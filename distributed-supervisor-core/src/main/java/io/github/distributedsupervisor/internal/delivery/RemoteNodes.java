@@ -1,10 +1,9 @@
 package io.github.distributedsupervisor.internal.delivery;
 
-import org.jspecify.annotations.Nullable;
-import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -14,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster as the child of a listener sees it. Any thread. */
 record RemoteNodes(NodeContext context, Borrower own) implements RemoteDispatcher.Nodes {

@@ -1,7 +1,7 @@
 package io.github.distributedsupervisor.internal.placement;
 
-import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.placement.decisions.Declarations;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.Query;

@@ -162,7 +162,8 @@ public final class DirectPath {
             WakeDirectly request, ChildRecord row, LeaseHolder holder, Consumer<NodeReply> replyTo) {
         long waitMillis = holder.state() == LeaseHolder.State.ENDED ? leases.waitMillis(row) : 0;
         if (waitMillis > 0) {
-            replyTo.accept(NodeReply.retryAfter(Math.min(waitMillis, NOTIFICATION_MILLIS))); // the methods of a listener may still run
+            replyTo.accept(NodeReply.retryAfter(
+                    Math.min(waitMillis, NOTIFICATION_MILLIS))); // the methods of a listener may still run
             return;
         }
         Long ranMillis = DirectRules.ranMillis(row, holder);

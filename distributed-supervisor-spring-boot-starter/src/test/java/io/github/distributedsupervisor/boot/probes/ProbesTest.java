@@ -7,11 +7,10 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.DefaultOutOfMemoryHandler;
 import com.hazelcast.jet.impl.util.Util;
-import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
-import io.github.distributedsupervisor.boot.DistributedSupervisorCustomizer;
+import io.github.distributedsupervisor.boot.probes.entities.OnlyEntities;
 import io.github.distributedsupervisor.boot.probes.jobs.WithoutEntity;
 import io.github.distributedsupervisor.boot.probes.workers.WithWorker;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
@@ -46,7 +45,6 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -81,14 +79,6 @@ class ProbesTest {
         @EventListener
         void on(AvailabilityChangeEvent<?> event) {
             heard.add(event.getState());
-        }
-    }
-
-    @EnableAutoConfiguration
-    static class WithWorker {
-        @Bean
-        DistributedSupervisorCustomizer worker() {
-            return builder -> builder.childType("worker", arguments -> new Child() {});
         }
     }
 
@@ -172,18 +162,30 @@ class ProbesTest {
 
     @Test
     void standbyThatRunsItsEntitiesIsReadyAndSaysSo() {
-        ConfigurableApplicationContext node = start(WithEntity.class);
+        ConfigurableApplicationContext node = start(OnlyEntities.class);
 
         listAnotherNode(node, GroupSetup.newId(role(node).address()));
 
         await().during(Duration.ofSeconds(3)).until(() -> isReady(node));
-        node.getBean(DistributedSupervisor.class).entity(Counter.class, "a").touch();
+        node.getBean(DistributedSupervisor.class)
+                .entity(OnlyEntities.Bell.class, "a")
+                .ring();
         assertThat(role(node).reason()).contains("is a standby", "it can run entities");
         assertThat(node.getBean(MeterRegistry.class)
                         .get("distributed.supervisor.lease.longest.pause")
                         .gauge()
                         .value())
                 .isBetween(0.2, 60.0);
+    }
+
+    @Tag("slow")
+    @Test
+    void standbyWithEntitiesIsNotReadyBesideAnOldNode() {
+        ConfigurableApplicationContext node = start(OnlyEntities.class);
+
+        listAnotherNode(node);
+
+        await().until(() -> !isReady(node));
     }
 
     @Tag("slow")
@@ -197,7 +199,7 @@ class ProbesTest {
     }
 
     @Test
-    void standbyBesideAnOldNodeIsNotReadyAndNodeWithoutItsMemberIsNotLive() throws Exception {
+    void standbyIsNotReadyAndNodeWithoutItsMemberIsNotLive() throws Exception {
         ConfigurableApplicationContext node =
                 start(WithEntity.class, WEB, "management.endpoint.health.group.named.include=supervisorReadiness");
         HazelcastInstance member = node.getBean(HazelcastInstance.class);

@@ -143,7 +143,8 @@ class DeliveryBesideSilentNodeTest {
         List.of("a", "b", "c", "d").forEach(key -> publish(host, new Task(key, 0, true)));
         await().until(() -> RUNS.stream().filter(run -> run.task().hangs()).count() == 4);
         Run lent = RUNS.stream()
-                .filter(run -> run.task().hangs() && run.node().equals(cluster.node(1 - host).name()))
+                .filter(run -> run.task().hangs()
+                        && run.node().equals(cluster.node(1 - host).name()))
                 .findFirst()
                 .orElseThrow();
         publish(host, new Task(lent.task().key(), 1, false));
@@ -198,7 +199,8 @@ class DeliveryBesideSilentNodeTest {
         cluster.database().makeUnavailableFor(1 - host);
 
         await().until(() -> runsOf(lent.task()).size() == 2);
-        assertThat(INTERRUPTED_AT.get(lent)).isLessThan(runsOf(lent.task()).get(1).nanos());
+        assertThat(INTERRUPTED_AT.get(lent))
+                .isLessThan(runsOf(lent.task()).get(1).nanos());
         assertThat(between(cutAt, INTERRUPTED_AT.get(lent))).isGreaterThan(Duration.ofSeconds(2));
         assertNextEventFollows(lent);
     }
@@ -211,12 +213,14 @@ class DeliveryBesideSilentNodeTest {
         List<String> ids = List.of(held, held + "-a", held + "-b", held + "-c", held + "-d");
 
         cluster.pause(host);
-        ids.forEach(id -> cluster.supervisor(1 - host).messages().to(Counter.class, id).add());
+        ids.forEach(id ->
+                cluster.supervisor(1 - host).messages().to(Counter.class, id).add());
 
         await().until(() -> ids.stream()
                 .allMatch(id -> cluster.supervisor(1 - host).localChildren().containsKey("counter:" + id)));
         await().untilAsserted(() -> assertThat(ids)
-                .map(id -> cluster.supervisor(1 - host).entity(Counter.class, id).read())
+                .map(id ->
+                        cluster.supervisor(1 - host).entity(Counter.class, id).read())
                 .containsExactly(2, 1, 1, 1, 1));
     }
 }

@@ -1,7 +1,5 @@
 package io.github.distributedsupervisor.internal.cluster.database;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.github.distributedsupervisor.internal.records.LeaseRow;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the rows of the short leases from one read to the next. Knows which stand still, and which have ended. Any thread. */
@@ -86,8 +86,7 @@ final class LeaseWatch {
                     id,
                     last == null
                             ? new Ended(null, nowMillis)
-                            : new Ended(
-                                    last.row(), nowMillis - last.row().endMillis()));
+                            : new Ended(last.row(), nowMillis - last.row().endMillis()));
         }
         return !gone.isEmpty();
     }
