@@ -23,7 +23,9 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -59,6 +61,9 @@ public final class RegistryWhereabouts implements Whereabouts {
     private final Timer timer;
     private final Tenants tenants;
     private final Executor blocking;
+
+    /** The children whose rows are not read for a notification now. A pause of the channel would delay calls too. */
+    private final Set<String> resting = ConcurrentHashMap.newKeySet();
 
     /** See {@code DirectPath#wake}. */
     public interface DirectWake {
@@ -231,6 +236,9 @@ public final class RegistryWhereabouts implements Whereabouts {
         if (isHere(name)) {
             return CompletableFuture.completedFuture(Found.at(directory.self()));
         }
+        if (!called && resting.contains(name)) {
+            return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
+        }
         Wanted wanted = new Wanted(name, creates, called, new CompletableFuture<>());
         if (!mayBeLeased(name)) {
             return searchInMap(wanted);
@@ -289,11 +297,19 @@ public final class RegistryWhereabouts implements Whereabouts {
         return direct.wake(name, wanted.creates(), wanted.called())
                 .thenComposeAsync(
                         reply -> switch (reply.status()) {
-                            case RETRY -> CompletableFuture.completedFuture(Found.ON_ITS_WAY);
+                            case RETRY -> afterRetry(wanted, reply.number());
                             case DECLINED -> afterDeclined(wanted, reply);
                             default -> interpret(name, reply);
                         },
                         Runnable::run);
+    }
+
+    private CompletableFuture<Found> afterRetry(Wanted wanted, long restMillis) {
+        String name = wanted.name();
+        if (restMillis > 0 && !wanted.called() && resting.add(name)) {
+            timer.after(restMillis, () -> resting.remove(name));
+        }
+        return CompletableFuture.completedFuture(Found.ON_ITS_WAY);
     }
 
     /** A new child can decline its start too. */
