@@ -286,7 +286,8 @@ final class AccountCallers {
                 TYPES,
                 node.authority()::isCutOff,
                 node.host()::confirmation,
-                (name, creates) -> wake.apply(new ChildRequest.Wake(name, creates)),
+                (name, creates) -> wake.apply(
+                        new ChildRequest.Wake(name, creates, node.directory().asker())),
                 node.parts().direct()::wake,
                 node.authority().shortLeases(),
                 node.threads().timer(),

@@ -134,6 +134,7 @@ final class Simulation {
     final SimulatedFaults faults = new SimulatedFaults(this);
     final AccountCallers callers = new AccountCallers(this);
     final CounterCallers counter = new CounterCallers(this);
+    final SimulatedBuilds builds = new SimulatedBuilds(this);
     final Unrest unrest = new Unrest(this);
     final boolean eventsSuppressed;
     final boolean slow;
