@@ -42,6 +42,19 @@
  * coordinator. A child moves only from a node with 1.25 times its share, or children would swing back and forth. A pin
  * names its node by name or address, because member ids change with each restart.
  *
+ * <h2>Builds</h2>
+ *
+ * <p>Each node announces its build and its traffic, and a start or a wake names its sender. A record does not name a build:
+ * a child that last ran on blue would wake there after a switch. So the nodes remember the builds of those that have left.
+ *
+ * <p>Only the host sees who calls a running child, so it begins a move to the caller's build. The coordinator then leaves
+ * the child in that build. The traffic of whole builds decides the direction. With the calls of one child alone, a rarely
+ * called child would change its build with each call of a canary.
+ *
+ * <p>Calls from children are no traffic, or a job would keep an idle build busy for ever. They still move their receivers
+ * to a build that has the traffic, so the children that a moved entity calls follow it. A sweep of durable messages looks
+ * like such a call, so only the leading build sweeps.
+ *
  * <h2>Many records</h2>
  *
  * <p><b>A pass does not read all records.</b> The {@code WorkQueue} gets only the names whose records have changed or

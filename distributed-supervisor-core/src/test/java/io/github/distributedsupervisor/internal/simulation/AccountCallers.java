@@ -282,7 +282,8 @@ final class AccountCallers {
                 TYPES,
                 node.authority()::isCutOff,
                 node.host()::confirmation,
-                (name, creates) -> wake.apply(new ChildRequest.Wake(name, creates)),
+                (name, creates) -> wake.apply(
+                        new ChildRequest.Wake(name, creates, node.directory().asker())),
                 node.threads().timer(),
                 AccountProcess.RULES.contexts().tenants(),
                 Runnable::run);

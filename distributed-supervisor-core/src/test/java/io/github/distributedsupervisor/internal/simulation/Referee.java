@@ -83,6 +83,7 @@ final class Referee {
     void begins(SimulatedProcess process) {
         starts++;
         onBegin.accept(process);
+        simulation.builds.begins(process);
         simulation.trace(process, "begins");
         List<SimulatedProcess> others = alive.computeIfAbsent(process.name(), name -> new ArrayList<>(2));
         checkAlone(process, others);
@@ -304,7 +305,7 @@ final class Referee {
             List<SimulatedProcess> running = alive.getOrDefault(name, List.of());
             boolean live = record != null && record.live();
             String problem = live
-                    ? problemOfLive(record, running, homeOf(record, owner, cluster))
+                    ? problemOfLive(record, running, homeOf(record, running, owner, cluster))
                     : problemOfRemoved(name, record, running);
             if (problem != null) {
                 return problem + ": " + name + ", " + running + ", " + record;
@@ -422,7 +423,8 @@ final class Referee {
         return record.history().lastFailures().stream().anyMatch(FailedStarts::isOfStart);
     }
 
-    private static String homeOf(ChildRecord record, SimulatedNode owner, SimulatedCluster cluster) {
+    private static String homeOf(
+            ChildRecord record, List<SimulatedProcess> running, SimulatedNode owner, SimulatedCluster cluster) {
         Set<String> members = new TreeSet<>();
         for (SimulatedNode member : cluster.members()) {
             if (record.spec().pin() != null && record.spec().pin().node().equals(member.process())) {
@@ -431,6 +433,11 @@ final class Referee {
             if (!member.foreign()) {
                 members.add(member.id());
             }
+        }
+        if (running.size() == 1
+                && !owner.foreign()
+                && !running.get(0).node().build.equals(owner.build)) {
+            return running.get(0).node().id(); // no child changes its build for balance
         }
         return Placement.choose(record.name(), owner.id(), members);
     }

@@ -339,7 +339,7 @@ final class SimulatedClients {
         simulation.network.ask(
                 asker,
                 coordinator,
-                request,
+                sentBy(asker, request),
                 reply -> {
                     if (reply.status() == Status.RETRY) {
                         again.run();
@@ -348,6 +348,17 @@ final class SimulatedClients {
                     }
                 },
                 again);
+    }
+
+    private static NodeRequest sentBy(SimulatedNode node, NodeRequest request) {
+        if (request instanceof ChildRequest.Start start) {
+            return new ChildRequest.Start(
+                    start.spec(), start.startId(), node.directory().asker());
+        }
+        return request instanceof ChildRequest.Wake wake
+                ? new ChildRequest.Wake(
+                        wake.name(), wake.onDemand(), node.directory().asker())
+                : request;
     }
 
     private void later(Runnable action) {

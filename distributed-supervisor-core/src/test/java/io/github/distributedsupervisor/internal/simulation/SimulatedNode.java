@@ -91,6 +91,7 @@ final class SimulatedNode {
     }
 
     private final int number;
+    final String build;
     private final Duration lease;
     /** How long it may take to stop the children when the lease has ended, in milliseconds. */
     private final long patience;
@@ -140,6 +141,7 @@ final class SimulatedNode {
 
     SimulatedNode(int number, Simulation simulation, SimulatedClock clock) {
         this.number = number;
+        this.build = simulation.builds.ofNode.apply(number);
         this.lease = simulation.leases.get(number % simulation.leases.size());
         this.patience = Authority.marginOf(lease).toMillis();
         Settings settings = settings(lease, simulation.asIfLarge);
@@ -178,7 +180,7 @@ final class SimulatedNode {
         this.directory = new WeakDirectory(
                 new NodeDirectory.Parts(
                         hazelcast.instance(),
-                        new NodeIdentity(process(), "", Map.of("lease", lease.toString())),
+                        new NodeIdentity(process(), build, Map.of("lease", lease.toString())),
                         transport,
                         new NodeEvents(NOBODY_LISTENS, NodeMonitoring.NONE, null, List.of(directoryLinks, messages)),
                         PlacementStrategy.partitionOwner(),

@@ -130,6 +130,7 @@ final class Simulation {
     final Referee referee;
     final SimulatedFaults faults = new SimulatedFaults(this);
     final AccountCallers callers = new AccountCallers(this);
+    final SimulatedBuilds builds = new SimulatedBuilds(this);
     final Unrest unrest = new Unrest(this);
     final boolean eventsSuppressed;
     final boolean slow;

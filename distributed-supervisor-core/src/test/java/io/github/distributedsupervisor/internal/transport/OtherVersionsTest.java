@@ -21,7 +21,9 @@ import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.ExceptionReader;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.calls.content.Thrown;
+import io.github.distributedsupervisor.internal.placement.decisions.Builds;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
+import io.github.distributedsupervisor.internal.placement.decisions.Traffic;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.RegistrySerialization;
 import io.github.distributedsupervisor.internal.support.SizeLimits;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
@@ -326,6 +329,35 @@ class OtherVersionsTest {
                     MessagingSerializerHook.NODE_REPLY,
                     new WireNodeReply(NodeReply.announced(node.apply(true)))::writeData);
             assertThat(reply.reply().announcement()).isEqualTo(node.apply(true));
+        }
+    }
+
+    @Test
+    void aBuildOnlyAddsToTheEndOfAnAnnouncement() throws IOException {
+        Standing standing = new Standing("id", Group.of(1, 2, "", 3, 4, 5), null, false, true, true, 6, 7, 8);
+        for (Standing each : Arrays.asList(null, standing)) {
+            BiFunction<String, Traffic, Announcement> node = (build, traffic) -> new Announcement(
+                    "id",
+                    "name",
+                    NodeState.READY,
+                    3,
+                    "",
+                    7,
+                    Electorate.NONE,
+                    null,
+                    0,
+                    Announcement.FORMAT,
+                    each,
+                    "",
+                    false,
+                    build,
+                    traffic);
+            Announcement with = node.apply("build 2", new Traffic(1, 2, 3));
+
+            assertThat(bytesOf(with)).startsWith(bytesOf(node.apply(Builds.UNNAMED, Traffic.NONE)));
+            WireNodeReply reply = received(
+                    MessagingSerializerHook.NODE_REPLY, new WireNodeReply(NodeReply.announced(with))::writeData);
+            assertThat(reply.reply().announcement()).isEqualTo(with);
         }
     }
 

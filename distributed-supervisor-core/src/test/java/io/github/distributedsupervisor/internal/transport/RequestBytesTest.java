@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StartReason;
+import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -137,6 +138,19 @@ class RequestBytesTest {
         NodeRequest request = new ChildRequest.Claim("child", 5, StartReason.WAKE, asleep);
 
         assertThat(read(write(request))).usingRecursiveComparison().isEqualTo(request);
+    }
+
+    @Test
+    void startsAndWakesNameTheirAsker() throws IOException {
+        Asker asker = new Asker("id", "build 2");
+        ChildRequest.Start start = new ChildRequest.Start(SPEC, ID, asker);
+
+        for (NodeRequest request : List.of(
+                start,
+                new ChildRequest.StartMany(List.of(start, start)),
+                new ChildRequest.Wake("child", null, asker))) {
+            assertThat(read(write(request))).usingRecursiveComparison().isEqualTo(request);
+        }
     }
 
     @Test

@@ -112,6 +112,14 @@ public record Builds(Map<String, String> byNode, Map<String, Traffic> traffic, L
                 : ofCaller.recent() > ofHost.recent() * OUTWEIGHS && quietMillis >= Traffic.WINDOW_MILLIS;
     }
 
+    /** Whether several builds get requests, as during a rolling update. */
+    boolean shareTraffic() {
+        return buildsOf(traffic.keySet()).stream()
+                        .filter(build -> trafficOf(build).significant() > 0)
+                        .count()
+                > 1;
+    }
+
     /**
      * The build for work that nobody asks for, such as a reminder. It has the most traffic. In a quiet time, it is the
      * one that last had steady traffic. Without any traffic, or if that of one build is not known, it is the oldest.

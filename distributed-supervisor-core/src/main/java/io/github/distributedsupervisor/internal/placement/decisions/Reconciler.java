@@ -24,6 +24,9 @@ public final class Reconciler {
     /** Whether a suspect may start also depends on children of other coordinators. */
     private static final long SUSPECT_MILLIS = 250;
 
+    /** Longer than the time between two steps of a rolling update. */
+    private static final long DEPLOYMENT_STEP_MILLIS = 120_000;
+
     private static final long SOONEST_MILLIS = 50;
 
     /** Gets the names about which there may be something to do later, even if no record and no member changes. */
@@ -274,7 +277,8 @@ public final class Reconciler {
 
     /**
      * Whether a child may move if the only reason is balance. It must stay while a node is shutting down, because the
-     * children of that node already move. It must also stay for some time after its last move.
+     * children of that node already move. It must also stay during a rolling update, and for some time after its last
+     * move.
      */
     private static boolean mayMoveForBalance(ReconcileInput input, ChildRecord record, int moves) {
         ReconcileInput.Limits limits = input.limits();
@@ -282,7 +286,13 @@ public final class Reconciler {
                 && moves < limits.maxConcurrentMoves()
                 && hasStayed(input, record)
                 && !FailedStarts.keepsItsNode(record, input.view(), input.now())
-                && !input.view().anyLeaves();
+                && !input.view().anyLeaves()
+                && !isDeploying(input.view());
+    }
+
+    /** Each further step would change the partitions again, and move the same children. */
+    private static boolean isDeploying(ClusterView view) {
+        return view.stableMillis() < DEPLOYMENT_STEP_MILLIS && view.builds().shareTraffic();
     }
 
     private static boolean hasStayed(ReconcileInput input, ChildRecord record) {
