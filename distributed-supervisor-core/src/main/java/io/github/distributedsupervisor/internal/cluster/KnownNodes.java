@@ -36,6 +36,9 @@ final class KnownNodes {
     /** The builds of so many nodes are kept, also after they have left, because their children go to the same build. */
     private static final int MOST_BUILDS = 256;
 
+    /** Nodes that were hindered by the same cause as this one have announced its end by then. */
+    private static final long RECOVERY_MILLIS = 5_000;
+
     private final HazelcastInstance hazelcast;
     private final ConcurrentMap<String, Object> userContext;
     private final PartitionTable partitions;
@@ -55,6 +58,7 @@ final class KnownNodes {
 
     private volatile NodeState state = NodeState.ABSENT;
     private volatile long version;
+    private volatile long recoversUntil = Long.MIN_VALUE;
     private volatile String bottleneck = "";
     private volatile boolean warmsUp;
     private Set<String> types;
@@ -83,7 +87,11 @@ final class KnownNodes {
         if (!guard.isAdmitted()) {
             return NodeState.ABSENT;
         }
-        return state == NodeState.READY && (load.hangs() || guard.isHindered()) ? NodeState.HANGING : state;
+        if (state == NodeState.READY && (load.hangs() || guard.isHindered())) {
+            recoversUntil = time.millis() + RECOVERY_MILLIS;
+            return NodeState.HANGING;
+        }
+        return state;
     }
 
     void setBottleneck(String newBottleneck) {
@@ -221,7 +229,7 @@ final class KnownNodes {
                 oldestFirst.add(id);
             }
         }
-        return new Builds(builds, sent, oldestFirst);
+        return new Builds(builds, sent, oldestFirst, time.millis() < recoversUntil);
     }
 
     /**

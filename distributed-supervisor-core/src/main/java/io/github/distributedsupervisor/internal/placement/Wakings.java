@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.placement.decisions.Asker;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
@@ -147,7 +148,12 @@ record Wakings(
     }
 
     private void resume(ChildRecord record, StoredSpec spec, @Nullable Asker asker, Consumer<NodeReply> replyTo) {
-        String node = context.directory().view().placementOf(spec, asker);
+        ClusterView view = context.directory().view();
+        if (view.awaitsLeadingBuild()) {
+            replyTo.accept(NodeReply.RETRY);
+            return;
+        }
+        String node = view.placementOf(spec, asker);
         if (node != null && claims.wakesAtOnce(record)) {
             // one statement instead of two; if the claim fails, the child sleeps on
             String name = record.name(); // the claim must not keep the record in memory

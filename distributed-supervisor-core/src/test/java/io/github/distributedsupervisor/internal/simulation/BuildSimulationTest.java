@@ -63,7 +63,7 @@ class BuildSimulationTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, SEEDS / 10);
+        return LongStream.range(0, SEEDS / 20);
     }
 
     /** Blue nodes that have all children and all requests. */

@@ -104,7 +104,7 @@ final class SimulatedBuilds {
         simulation.network.call(
                 caller,
                 host.id(),
-                (receiver, replyTo) -> receiver.host().deliver(envelope, replyTo::accept),
+                (receiver, replyTo) -> receiver.host().deliver(envelope, replyTo),
                 reply -> {},
                 () -> {});
     }

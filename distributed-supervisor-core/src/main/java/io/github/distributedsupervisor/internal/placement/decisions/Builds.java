@@ -15,14 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param byNode the builds of the nodes, also of those that have recently left
  * @param traffic that of the living nodes
  * @param oldestFirst the living nodes, in the order in which they joined
+ * @param recovers whether this node was {@link NodeState#HANGING} a moment ago
  */
-public record Builds(Map<String, String> byNode, Map<String, Traffic> traffic, List<String> oldestFirst) {
+public record Builds(
+        Map<String, String> byNode, Map<String, Traffic> traffic, List<String> oldestFirst, boolean recovers) {
 
     /** The build of the nodes that announce none, as those of 0.7.0. Their traffic is not known. */
     public static final String UNNAMED = "";
 
     /** A cluster in which no node announces a build. */
-    public static final Builds NONE = new Builds(Map.of(), Map.of(), List.of());
+    public static final Builds NONE = new Builds(Map.of(), Map.of(), List.of(), false);
 
     /** A build outweighs another that has less than this part of its traffic. Builds with similar shares never do. */
     private static final int OUTWEIGHS = 4;
@@ -41,7 +43,8 @@ public record Builds(Map<String, String> byNode, Map<String, Traffic> traffic, L
         return new Builds(
                 byNode,
                 rest,
-                oldestFirst.stream().filter(node -> !node.equals(lost)).toList());
+                oldestFirst.stream().filter(node -> !node.equals(lost)).toList(),
+                recovers);
     }
 
     /**

@@ -143,6 +143,19 @@ public record ClusterView(
         return builds.select(able, asker == null ? null : asker.build());
     }
 
+    /**
+     * Whether no child should get a node yet. After an outage, each node sees its own recovery first. An idle build would
+     * take the children then, and keep its jobs.
+     */
+    public boolean awaitsLeadingBuild() {
+        if (!builds.recovers()) {
+            return false;
+        }
+        Set<String> nodes = new TreeSet<>(members);
+        nodes.removeIf(node -> !ready(node) && stateOf(node) != NodeState.HANGING);
+        return !readyNodes().isEmpty() && builds.select(nodes, null).stream().noneMatch(this::ready);
+    }
+
     /** Those of them that get a child which has run on a node, or was meant for it. That node may be gone. */
     Set<String> nodesAfter(String type, String former) {
         Set<String> able = nodesFor(type);
@@ -154,6 +167,9 @@ public record ClusterView(
      * prefers. A pin or a strategy of the application leaves no such choice.
      */
     public boolean mayTake(String node, StoredSpec spec, @Nullable Asker asker) {
+        if (awaitsLeadingBuild()) {
+            return false;
+        }
         return FailedStarts.mayRunAnywhere(spec, this) && !spec.notes().suspended()
                 ? nodesFor(spec.type(), asker).contains(node)
                 : node.equals(placementOf(spec, asker));

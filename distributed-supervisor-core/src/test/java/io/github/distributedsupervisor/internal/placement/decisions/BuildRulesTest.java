@@ -35,6 +35,7 @@ class BuildRulesTest {
     private final Map<String, String> builds = new HashMap<>();
     private final Map<String, Traffic> traffic = new HashMap<>();
     private long stableMillis = 60_000;
+    private boolean recovers;
     private String owner = "green-1";
     private PlacementStrategy strategy = PlacementStrategy.partitionOwner();
 
@@ -66,7 +67,7 @@ class BuildRulesTest {
                 stableMillis,
                 facts,
                 strategy,
-                new Builds(builds, traffic, members));
+                new Builds(builds, traffic, members, recovers));
     }
 
     private Asker asker(String node) {
@@ -191,6 +192,18 @@ class BuildRulesTest {
         assertThat(nextOf("blue-2")).isEqualTo("blue-1");
 
         calls("blue-1", 0);
+        assertThat(nextOf("blue-2")).isEqualTo("green-1");
+    }
+
+    @Test
+    void afterACommonOutageTheLeadingBuildGetsAMomentToComeBack() {
+        members.remove("blue-2");
+        states.put("blue-1", NodeState.HANGING);
+        recovers = true;
+        assertThat(nextOf("blue-2")).isEqualTo("blue-2");
+        assertThat(view().mayTake("green-1", SPEC, asker("blue-1"))).isFalse();
+
+        recovers = false;
         assertThat(nextOf("blue-2")).isEqualTo("green-1");
     }
 
