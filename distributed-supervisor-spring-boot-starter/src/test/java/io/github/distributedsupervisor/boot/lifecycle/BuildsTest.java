@@ -148,7 +148,9 @@ class BuildsTest {
 
         ConfigurableApplicationContext green = start("green");
 
-        assertThat(supervisorOf(green).nodes()).map(SupervisorNode::build).containsExactly("blue", "blue", "green");
+        await().untilAsserted(() -> assertThat(supervisorOf(green).nodes())
+                .map(SupervisorNode::build)
+                .containsExactly("blue", "blue", "green"));
         assertThat(call(blue, "new-")).containsExactly("blue");
         assertThat(publish(blue, 200)).as("lent events").containsExactly("blue");
         IntStream.range(0, CARTS)
