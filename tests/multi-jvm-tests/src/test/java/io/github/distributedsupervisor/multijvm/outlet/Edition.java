@@ -1,0 +1,7 @@
+package io.github.distributedsupervisor.multijvm.outlet;
+
+/** What a user sees of the build. */
+public interface Edition {
+
+    String colour();
+}
