@@ -79,7 +79,9 @@ public final class DirectPath {
         Runnable send = () -> {
             String node = hosts.choose(name, called);
             String preferred = node == null ? null : hosts.preferredTo(node, name);
-            if (node == null) {
+            if (directory.view().awaitsLeadingBuild()) {
+                reply.complete(NodeReply.RETRY);
+            } else if (node == null) {
                 reply.complete(LEFT);
             } else if (preferred != null) {
                 boolean hasNoLease = !preferred.equals(directory.self()) && leases.lineTo(preferred) == null;
