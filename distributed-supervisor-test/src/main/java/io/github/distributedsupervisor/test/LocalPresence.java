@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.node.ChildNames;
 import io.github.distributedsupervisor.internal.node.NodePlan;
+import io.github.distributedsupervisor.internal.presence.OldNodes;
 import io.github.distributedsupervisor.internal.presence.Presences;
 import io.github.distributedsupervisor.internal.presence.Tracker;
 import io.github.distributedsupervisor.internal.presence.WorkerEvents;
@@ -66,7 +67,8 @@ final class LocalPresence implements Tracker.Cluster, Tracker.Children {
                 steps.runAll();
             }
         });
-        Tracker tracker = new Tracker(new Tracker.Parts(this, this, inOrder, Time.SYSTEM, ProbedLife.NODE.name()));
+        Tracker tracker = new Tracker(
+                new Tracker.Parts(this, OldNodes.Listings.NONE, this, inOrder, Time.SYSTEM, ProbedLife.NODE.name()));
         events.tellAtOnce(new WorkerEvents(tracker, WorkerEvents.workerTypesIn(plan.factories())));
         this.streams = ProbedStreams.of(plan.codec(), this::execute, still);
         ProcessServices services = new ProcessServices(

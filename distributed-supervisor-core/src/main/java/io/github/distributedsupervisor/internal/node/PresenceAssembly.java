@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.transport.HazelcastTransport;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest;
 import io.github.distributedsupervisor.internal.transport.Receiver;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -23,9 +24,15 @@ record PresenceAssembly(Presences presences, PresenceLinks links) {
         NodeDirectory directory = cluster.context().directory();
         PresenceLinks links = new PresenceLinks(cluster.context(), children.host());
         String node = base.identity().nameOf(plan.hazelcast().getCluster().getLocalMember());
-        Tracker tracker =
-                new Tracker(new Tracker.Parts(links, links, base.threads().ownThread("presence"), base.time(), node));
-        cluster.events().tellAtOnce(new WorkerEvents(tracker, WorkerEvents.workerTypesIn(plan.factories())));
+        Set<String> workers = WorkerEvents.workerTypesIn(plan.factories());
+        Tracker tracker = new Tracker(new Tracker.Parts(
+                links,
+                new OldNodeListings(cluster.context(), workers),
+                links,
+                base.threads().ownThread("presence"),
+                base.time(),
+                node));
+        cluster.events().tellAtOnce(new WorkerEvents(tracker, workers));
         Presences presences = new Presences(
                 tracker,
                 new Presences.Calls(

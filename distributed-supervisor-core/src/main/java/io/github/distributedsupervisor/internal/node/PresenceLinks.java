@@ -57,13 +57,16 @@ public final class PresenceLinks implements Tracker.Cluster, Tracker.Children {
                     .filter(member -> ClientMember.is(member) && ClientMember.knowsTenants(member))
                     .map(Member::getUuid)
                     .map(NodeIds::textOf);
-            Stream<String> announced = directory.others().stream()
-                    .filter(other -> other.format() >= FORMAT)
-                    .map(Announcement::node);
+            Stream<String> announced =
+                    directory.others().stream().filter(other -> !isOld(other)).map(Announcement::node);
             return Stream.concat(announced, clients).filter(this::isMember).toList();
         } catch (HazelcastInstanceNotActiveException e) {
             return List.of();
         }
+    }
+
+    static boolean isOld(Announcement node) {
+        return node.format() < FORMAT;
     }
 
     @Override

@@ -42,6 +42,7 @@ public final class Tracker {
     private final Watchers watchers = new Watchers();
     private final Exchange exchange;
     private final UncheckedNames unchecked;
+    private final OldNodes oldNodes;
 
     /** What precedes the colon in the names that were registered lately. */
     private final Set<String> kinds = ConcurrentHashMap.newKeySet();
@@ -98,11 +99,13 @@ public final class Tracker {
     }
 
     /** The dependencies of a tracker. The thread runs one task at a time, in order. */
-    public record Parts(Cluster cluster, Children children, Executor thread, Time time, String nodeName) {}
+    public record Parts(
+            Cluster cluster, OldNodes.Listings old, Children children, Executor thread, Time time, String nodeName) {}
 
     public Tracker(Parts given) {
         this.parts = new Parts(
                 given.cluster(),
+                given.old(),
                 given.children(),
                 task -> given.thread().execute(() -> step(task)),
                 given.time(),
@@ -111,6 +114,7 @@ public final class Tracker {
         this.self = new Claim.Source(Claim.Source.HERE, given.cluster().self(), given.nodeName());
         this.exchange = new Exchange(parts, self, own, table, new News());
         this.unchecked = new UncheckedNames(given.children(), parts.thread(), name -> replace(name, Long.MAX_VALUE));
+        this.oldNodes = new OldNodes(given.old(), table, parts.thread(), given.time(), this::yieldToWorker);
     }
 
     private void step(Runnable task) {
@@ -139,6 +143,7 @@ public final class Tracker {
         ticking = false;
         exchange.tick(isInUse());
         unchecked.check();
+        oldNodes.tick(watchers.count() > 0);
         if (++ticks % TICKS_BETWEEN_AUDITS == 0) {
             auditWorkers();
         }
@@ -197,7 +202,7 @@ public final class Tracker {
     /** The news that a worker has ended may still be on its way, so only a claim that outlasts a round counts. */
     private void ifWorkerRuns(String plain, Runnable then, Runnable otherwise) {
         if (table.hasWorker(plain)) {
-            exchange.afterRound(() -> (table.hasWorker(plain) ? then : otherwise).run());
+            exchange.afterRound(() -> oldNodes.afterAsking(() -> (table.hasWorker(plain) ? then : otherwise).run()));
         } else {
             otherwise.run();
         }
@@ -393,7 +398,7 @@ public final class Tracker {
     void watch(Watchers.Watcher watcher, Supplier<WatchQueue> queue) {
         execute(() -> {
             exchange.wantWorkers();
-            exchange.afterRound(() -> watchers.add(watcher, queue));
+            exchange.afterRound(() -> oldNodes.afterAsking(() -> watchers.add(watcher, queue)));
         });
     }
 

@@ -24,7 +24,7 @@
  * that of the receiver. So when all nodes have echoed a round, they have this node's claims, and it has theirs. A
  * registration returns after such a round, and a watch begins after one. Neither waits for a silent node longer than 2 s.
  *
- * <p>Updates travel like the signals of streams, which a node of 0.7.0 refuses without harm.
+ * <p>Updates travel like the signals of streams. A node of 0.7.0 gets none, and {@code OldNodes} asks it for its workers each second.
  *
  * <h2>Which claim is the newest</h2>
  *

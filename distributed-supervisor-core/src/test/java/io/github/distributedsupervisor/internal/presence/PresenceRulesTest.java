@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.PresenceChange.Reason;
+import io.github.distributedsupervisor.internal.support.Time;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -147,6 +153,41 @@ class PresenceRulesTest {
         watchers.serve();
 
         assertThat(told).containsExactly("node-a null", "node-a MOVED", "node-b null");
+    }
+
+    @Test
+    void theWorkersOfAnOldNodeStayWhileItIsSilentAndGoWithIt() {
+        Map<String, String> members = new HashMap<>(Map.of("old", "node-old"));
+        Queue<CompletableFuture<List<OldNodes.Worker>>> questions = new ArrayDeque<>();
+        OldNodes.Listings listings = new OldNodes.Listings() {
+            @Override
+            public Map<String, String> oldNodes() {
+                return members;
+            }
+
+            @Override
+            public CompletableFuture<List<OldNodes.Worker>> workersOn(String member) {
+                CompletableFuture<List<OldNodes.Worker>> answer = new CompletableFuture<>();
+                questions.add(answer);
+                return answer;
+            }
+        };
+        OldNodes old = new OldNodes(listings, table, Runnable::run, Time.SYSTEM, name -> {});
+        List<List<String>> seen = new ArrayList<>();
+        Runnable look = () -> seen.add(prefix("").namesIn(table, "").toList());
+        OldNodes.Worker feed = new OldNodes.Worker("feed", "type", 1);
+
+        old.afterAsking(look);
+        old.afterAsking(look);
+        questions.remove().complete(List.of(feed, new OldNodes.Worker("short", "type", 1)));
+        questions.remove().complete(List.of(feed));
+        old.afterAsking(look);
+        questions.remove().completeExceptionally(new IllegalStateException("silent"));
+        members.clear();
+        old.tick(true);
+        old.afterAsking(look);
+
+        assertThat(seen).containsExactly(List.of("feed", "short"), List.of("feed"), List.of("feed"), List.of());
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.node.ChildNames;
 import io.github.distributedsupervisor.internal.node.PresenceLinks;
+import io.github.distributedsupervisor.internal.presence.OldNodes;
 import io.github.distributedsupervisor.internal.presence.Presences;
 import io.github.distributedsupervisor.internal.presence.Tracker;
 import io.github.distributedsupervisor.internal.presence.WorkerEvents;
@@ -85,7 +86,8 @@ final class SimulatedPresence {
                     return method.invoke(links, arguments);
                 });
         Timer thread = context.threads().ownThread("presence");
-        Tracker tracker = new Tracker(new Tracker.Parts(cluster, links, thread, context.time(), node.process()));
+        Tracker tracker = new Tracker(
+                new Tracker.Parts(cluster, OldNodes.Listings.NONE, links, thread, context.time(), node.process()));
         events.tellAtOnce(new WorkerEvents(tracker, Set.of(SimulatedClients.TYPE)));
         CallRules calls = CallRules.plain(getClass().getClassLoader(), Set.of(), new PlainCodec());
         ProcessServices services =
