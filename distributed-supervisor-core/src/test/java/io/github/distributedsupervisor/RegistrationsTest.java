@@ -224,7 +224,8 @@ class RegistrationsTest {
             @Override
             public void onComplete() {}
         });
-        await().until(open.readings::hasSubscribers);
+        await().until(() -> open.readings.hasSubscribers() || end.isDone());
+        assertThat(end).isNotDone();
         open.readings.submit("11 kW");
         await().until(() -> readings.equals(List.of("11 kW")));
         assertThatThrownBy(() -> socket(1, "stream:1").fail("no crash")).isInstanceOf(RuntimeException.class);
