@@ -26,9 +26,13 @@ import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Registrations and watches on three nodes with a database. The cases share the cluster, and each has its own names. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RegistrationsTest {
 
     private static final TestDatabase DATABASE = new TestDatabase();
@@ -272,6 +276,7 @@ class RegistrationsTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE) // the nodes need some seconds to recover
     void worksWhileTheDatabaseIsDownAndYieldsToASleepingChildAfterwards() {
         node(0).startChild(
                         ChildSpec.of(CounterChild.class).name("outage:sleeper").passivateAfter(Duration.ofMillis(100)));
