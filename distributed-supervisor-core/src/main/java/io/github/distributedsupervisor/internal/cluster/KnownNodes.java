@@ -36,9 +36,6 @@ final class KnownNodes {
     /** The builds of so many nodes are kept, also after they have left, because their children go to the same build. */
     private static final int MOST_BUILDS = 256;
 
-    /** Nodes that were hindered by the same cause as this one have announced its end by then. */
-    private static final long RECOVERY_MILLIS = 5_000;
-
     private final HazelcastInstance hazelcast;
     private final ConcurrentMap<String, Object> userContext;
     private final PartitionTable partitions;
@@ -88,7 +85,7 @@ final class KnownNodes {
             return NodeState.ABSENT;
         }
         if (state == NodeState.READY && (load.hangs() || guard.isHindered())) {
-            recoversUntil = time.millis() + RECOVERY_MILLIS;
+            recoversUntil = time.millis() + Builds.RECOVERY_MILLIS;
             return NodeState.HANGING;
         }
         return state;

@@ -206,7 +206,7 @@ public final class Coordinator {
         }
 
         Condition condition = claims.clearance(null);
-        if (condition == null || view.awaitsLeadingBuild() || (node == null && !waitsForItsNode(spec))) {
+        if (condition == null || view.awaitsBuildOf(asker) || (node == null && !waitsForItsNode(spec))) {
             replyTo.accept(NodeReply.RETRY);
             return;
         }

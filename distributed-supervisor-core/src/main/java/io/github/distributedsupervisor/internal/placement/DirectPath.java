@@ -79,7 +79,7 @@ public final class DirectPath {
         Runnable send = () -> {
             String node = hosts.choose(name, called);
             String preferred = node == null ? null : hosts.preferredTo(node, name);
-            if (directory.view().awaitsLeadingBuild()) {
+            if (directory.view().awaitsBuildOf(directory.asker())) {
                 reply.complete(NodeReply.RETRY);
             } else if (node == null) {
                 reply.complete(LEFT);

@@ -151,7 +151,7 @@ record Wakings(
 
     private void resume(ChildRecord record, StoredSpec spec, @Nullable Asker asker, Consumer<NodeReply> replyTo) {
         ClusterView view = context.directory().view();
-        if (view.awaitsLeadingBuild()) {
+        if (view.awaitsBuildOf(asker)) {
             replyTo.accept(NodeReply.RETRY);
             return;
         }

@@ -26,6 +26,9 @@ public record Builds(
     /** A cluster in which no node announces a build. */
     public static final Builds NONE = new Builds(Map.of(), Map.of(), List.of(), false);
 
+    /** Nodes that a common cause has hindered have all announced its end by then. */
+    public static final long RECOVERY_MILLIS = 5_000;
+
     /** A build outweighs another that has less than this part of its traffic. Builds with similar shares never do. */
     private static final int OUTWEIGHS = 4;
 

@@ -144,16 +144,19 @@ public record ClusterView(
     }
 
     /**
-     * Whether no child should get a node yet. After an outage, each node sees its own recovery first. An idle build would
-     * take the children then, and keep its jobs.
+     * Whether a child should wait for the build of its asker, or for the leading one, although another is ready. All nodes
+     * are hindered for a moment after an outage or the loss of a member, and each sees its own recovery first. An idle
+     * build would take the children then, and keep its jobs.
      */
-    public boolean awaitsLeadingBuild() {
-        if (!builds.recovers()) {
+    public boolean awaitsBuildOf(@Nullable Asker asker) {
+        if (!builds.recovers() && stableMillis >= Builds.RECOVERY_MILLIS) {
             return false;
         }
         Set<String> nodes = new TreeSet<>(members);
         nodes.removeIf(node -> !ready(node) && stateOf(node) != NodeState.HANGING);
-        return !readyNodes().isEmpty() && builds.select(nodes, null).stream().noneMatch(this::ready);
+        return !readyNodes().isEmpty()
+                && builds.select(nodes, asker == null ? null : asker.build()).stream()
+                        .noneMatch(this::ready);
     }
 
     /** Those of them that get a child which has run on a node, or was meant for it. That node may be gone. */
@@ -167,7 +170,7 @@ public record ClusterView(
      * prefers. A pin or a strategy of the application leaves no such choice.
      */
     public boolean mayTake(String node, StoredSpec spec, @Nullable Asker asker) {
-        if (awaitsLeadingBuild()) {
+        if (awaitsBuildOf(asker)) {
             return false;
         }
         return FailedStarts.mayRunAnywhere(spec, this) && !spec.notes().suspended()

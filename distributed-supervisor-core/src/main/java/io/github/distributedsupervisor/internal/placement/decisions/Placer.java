@@ -45,7 +45,8 @@ final class Placer {
     /** The same for a child that runs nowhere, because its host is lost or its hand-off has not arrived. */
     @Nullable
     String chooseAfter(StoredSpec spec, @Nullable String former) {
-        return view.awaitsLeadingBuild() ? null : choose(spec, null, eligible(spec, former));
+        Asker host = former == null ? null : new Asker(former, view.builds().of(former));
+        return view.awaitsBuildOf(host) ? null : choose(spec, null, eligible(spec, former));
     }
 
     /** The same for a child that runs nowhere, and that somebody may have asked for. */

@@ -208,6 +208,17 @@ class BuildRulesTest {
     }
 
     @Test
+    void soDoesTheBuildOfAnAskerAfterAMemberHasLeft() {
+        states.put("green-1", NodeState.HANGING);
+        stableMillis = 1_000;
+        assertThat(view().awaitsBuildOf(asker("green-1"))).isTrue();
+        assertThat(view().awaitsBuildOf(asker("blue-1"))).isFalse();
+
+        stableMillis = Builds.RECOVERY_MILLIS;
+        assertThat(view().awaitsBuildOf(asker("green-1"))).isFalse();
+    }
+
+    @Test
     void theChildrenOfTheLastNodeOfABuildGoToTheTraffic() {
         join("checkout-1");
         calls("green-1", 100);
