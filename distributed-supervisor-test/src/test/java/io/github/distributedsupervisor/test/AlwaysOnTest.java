@@ -180,6 +180,10 @@ class AlwaysOnTest {
 
         @Override
         public void close() {
+            end();
+        }
+
+        void end() {
             ends = true;
             callers.forEach(CompletableFuture::join);
         }
@@ -272,7 +276,7 @@ class AlwaysOnTest {
             await().atMost(PATIENCE).until(() -> members(0) == 2 && !hasStandby());
             load.goesOn();
 
-            load.close();
+            load.end();
             assertThat(load.failures).isEmpty();
             load.assertExactTotals();
         }
@@ -290,7 +294,7 @@ class AlwaysOnTest {
             await().atMost(PATIENCE).until(() -> members(0) == 2 && !hasStandby());
             load.goesOn();
 
-            load.close();
+            load.end();
             assertThat(load.failures).isEmpty();
             load.assertExactTotals();
         }
@@ -309,7 +313,7 @@ class AlwaysOnTest {
             await().atMost(PATIENCE).until(() -> !hasStandby());
             load.goesOn();
 
-            load.close();
+            load.end();
             assertThat(load.failures).isEmpty();
         } finally {
             cluster.heal();
@@ -326,7 +330,7 @@ class AlwaysOnTest {
             cluster.kill(1);
             plain.goesOn();
 
-            plain.close();
+            plain.end();
             assertThat(plain.failures)
                     .hasSizeLessThanOrEqualTo(COUNTERS)
                     .allMatch(OutcomeUnknownException.class::isInstance);

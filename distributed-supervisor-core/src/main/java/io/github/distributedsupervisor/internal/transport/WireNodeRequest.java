@@ -106,7 +106,7 @@ final class WireNodeRequest {
             node = textOf(wake.asker());
         } else if (request instanceof ChildRequest.WakeDirectly wake) {
             spec = wake.onDemand();
-            number = (wake.called() ? 1 : 0) + (wake.forwarded() ? 2 : 0);
+            number = (wake.called() ? 1L : 0) + (wake.forwarded() ? 2 : 0);
         } else if (request instanceof ChildRequest.ReleaseFromQuarantine release) {
             id = release.startId();
         } else if (request instanceof ChildRequest.MergeState merge) {

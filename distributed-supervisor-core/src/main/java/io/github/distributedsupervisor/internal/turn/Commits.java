@@ -126,9 +126,10 @@ public final class Commits {
     }
 
     /** The failure of a second write must not tell the caller that nothing is saved. */
+    @SuppressWarnings("ReferenceEquality") // the same future means that there was no second write
     private static CompletableFuture<Checkpoint> orUnknown(
             CompletableFuture<Checkpoint> first, CompletableFuture<Checkpoint> second) {
-        return second.equals(first)
+        return second == first
                 ? first
                 : second.exceptionallyComposeAsync(
                         failure -> CompletableFuture.failedFuture(
