@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -190,6 +191,15 @@ final class Referee {
     }
 
     List<Overlap> overlaps() {
+        return overlaps(older -> true);
+    }
+
+    /** Without those of the one turn that a pause has interrupted. Its entity can have several successors before it ends. */
+    List<Overlap> overlapsOfEntities() {
+        return overlaps(older -> !older.resumed() || older.handled > 1);
+    }
+
+    private List<Overlap> overlaps(Predicate<Stretch> countsAsOlder) {
         List<Overlap> overlaps = new ArrayList<>();
         for (Map.Entry<String, Map<String, Life>> entry : lives.entrySet()) {
             List<Stretch> stretches = stretchesOf(entry.getValue());
@@ -197,7 +207,7 @@ final class Referee {
                 Stretch older = stretches.get(i);
                 for (int j = i + 1; j < stretches.size() && stretches.get(j).from < older.to; j++) {
                     Stretch newer = stretches.get(j);
-                    if (newer.life != older.life) {
+                    if (newer.life != older.life && countsAsOlder.test(older)) {
                         overlaps.add(new Overlap(
                                 entry.getKey(),
                                 older.life.instance,

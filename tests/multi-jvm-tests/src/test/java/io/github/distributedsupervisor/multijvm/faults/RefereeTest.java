@@ -64,6 +64,18 @@ class RefereeTest {
     }
 
     @Test
+    void letsAnEntityEndOneTurnBesideSuccessorsThatStartAfterThePause() {
+        write("p1", 990, "a", 1, Event.START, "");
+        write("p1", 32_000, "a", 1, Event.CALL, "");
+        live("p2", "a", 2, 31_500, 31_600, Event.STOP);
+        assertThat(referee.overlaps()).hasSize(1);
+        assertThat(referee.overlapsOfEntities()).isEmpty();
+
+        write("p1", 32_100, "a", 1, Event.CALL, "");
+        assertThat(referee.overlapsOfEntities()).hasSize(1).noneMatch(Overlap::afterPause);
+    }
+
+    @Test
     void findsSameIncarnationOnTwoNodes() {
         live("p2", "a", 1, 0, 530, Event.TICK);
         live("p3", "a", 1, 500, 900, Event.TICK);

@@ -161,7 +161,7 @@ final class Shop implements AutoCloseable {
                         + " having count(distinct ordinal) <> count(*) or max(ordinal) <> count(*)"))
                 .as("carts whose states differ from their orders")
                 .isEmpty();
-        assertThat(Referee.read(directory, replicas.pauses()).overlaps())
+        assertThat(Referee.read(directory, replicas.pauses()).overlapsOfEntities())
                 .as("two instances at once, except for work that a freeze has interrupted")
                 .allMatch(Referee.Overlap::afterPause);
     }
