@@ -223,7 +223,7 @@ final class ShortLeaseKeeper {
                             "this node has lost its short lease, because it has not reached the database for {} ms. Its entities and"
                                     + " listeners start again, here or on another node. If long pauses of the JVM are the cause, give"
                                     + " it more memory or processor time, or raise distributed-supervisor.lease",
-                            time.millis() - renewedMillis);
+                            time.millis() - sentMillis);
             giveUp();
             again = true;
         } else if (leases.own() != null && (restored || missedTakes)) {
