@@ -3,6 +3,7 @@ package io.github.distributedsupervisor;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
+import io.github.distributedsupervisor.exception.StreamEndedException;
 import io.github.distributedsupervisor.exception.SupervisorClosedException;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
