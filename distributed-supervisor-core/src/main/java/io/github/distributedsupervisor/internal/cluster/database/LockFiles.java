@@ -33,7 +33,10 @@ import org.slf4j.Logger;
 public final class LockFiles implements Successors {
 
     private static final Logger LOG = LogText.logger(LockFiles.class);
-    private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\.lock");
+
+    /** The plus is that of {@link GroupSetup#WITH_SHORT_LEASE}. */
+    private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}\\+?\\.lock");
+
     private static final Duration KEPT = Duration.ofDays(35);
 
     /**
