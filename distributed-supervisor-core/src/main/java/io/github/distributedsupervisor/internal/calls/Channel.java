@@ -297,7 +297,11 @@ final class Channel {
     private void releaseLeft() {
         LeftMessages messages = left;
         if (messages != null) {
-            messages.takeFree().forEach(waiting::addFirst);
+            List<Pending> all = messages.takeFree();
+            all.addAll(waiting); // among them may be earlier ones that the former host has returned
+            all.sort(Comparator.comparingLong(pending -> pending.arrival));
+            waiting.clear();
+            waiting.addAll(all);
             left = messages.size() == 0 ? null : messages;
         }
     }

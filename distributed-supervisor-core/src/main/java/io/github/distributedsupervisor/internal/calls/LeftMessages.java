@@ -1,7 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,11 +37,10 @@ final class LeftMessages {
         behind.add(pending);
     }
 
-    /** Removes the messages that may be sent now, the newest first. */
+    /** Removes the messages that may be sent now. */
     List<Pending> takeFree() {
         List<Pending> free = new ArrayList<>();
         behind.removeIf(each -> !hasEarlierThan(each) && free.add(each));
-        free.sort(Comparator.comparingLong((Pending each) -> each.arrival).reversed());
         return free;
     }
 

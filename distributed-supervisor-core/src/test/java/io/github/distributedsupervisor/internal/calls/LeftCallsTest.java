@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -160,6 +161,22 @@ class LeftCallsTest {
         lineGoes();
 
         assertThat(network.newlySent()).containsExactly("node-2 once 0");
+    }
+
+    @Test
+    void callsThatReturnDuringTheSearchKeepTheirOrder() {
+        send("a", 1);
+        send("b", 1);
+        lineGoes();
+        CompletableFuture<Whereabouts.Found> found = new CompletableFuture<>();
+        network.search = name -> found;
+
+        network.reply("a", Reply.Refused.NOT_HERE);
+        network.reply("b", Reply.Refused.NOT_HERE);
+        time.pass(A_PAUSE);
+        found.complete(Whereabouts.Found.at("node-2"));
+
+        assertThat(network.newlySent()).containsExactly("node-2 a 0", "node-2 b 1");
     }
 
     @Test

@@ -88,7 +88,7 @@ final class SimulatedPresence {
         Timer thread = context.threads().ownThread("presence");
         Tracker tracker = new Tracker(
                 new Tracker.Parts(cluster, OldNodes.Listings.NONE, links, thread, context.time(), node.process()));
-        events.tellAtOnce(new WorkerEvents(tracker, Set.of(SimulatedClients.TYPE)));
+        events.tellAtOnce(new WorkerEvents(tracker, Set.copyOf(SimulatedClients.TYPES)));
         CallRules calls = CallRules.plain(getClass().getClassLoader(), Set.of(), new PlainCodec());
         ProcessServices services =
                 new ProcessServices(null, null, null, null, null, null, null, null, null, "", null, null, calls);
