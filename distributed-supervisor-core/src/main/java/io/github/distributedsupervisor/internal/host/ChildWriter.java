@@ -533,8 +533,8 @@ final class ChildWriter {
         } else {
             RunningChild running = instance;
             boolean first = giveUp();
-            if (outcome.wasNeverSent()) {
-                end.accept(outcome); // before the stop, which would tell the callers that the outcome is unknown
+            if (heldAlone) {
+                end.accept(outcome); // before the stop, which would leave the outcome of all unsent writes unknown
             }
             if (first && running != null) {
                 if (ChildRecord.same(current, expected) && services.records().outage() != null) {
@@ -547,7 +547,7 @@ final class ChildWriter {
                 }
                 services.listener().replaced(running);
             }
-            if (!outcome.wasNeverSent()) {
+            if (!heldAlone) {
                 end.accept(outcome);
             }
         }
