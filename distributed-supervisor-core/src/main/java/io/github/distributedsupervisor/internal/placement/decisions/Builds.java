@@ -97,7 +97,9 @@ public record Builds(
         String rival = leadOf(others);
         long ofRival = trafficOf(rival).significant();
         long ofOwn = trafficOf(own).recent();
-        boolean replaces = inOrder && youngestOf(rival) > youngestOf(own) && ofRival * REPLACES > ofOwn;
+        // with many old nodes, the first new one has little of the whole, but about as much as each of them
+        boolean hasItsShare = ofRival * REPLACES > ofOwn || 2 * ofRival * sizeOf(own) > ofOwn * sizeOf(rival);
+        boolean replaces = inOrder && youngestOf(rival) > youngestOf(own) && hasItsShare;
         return replaces || (!own.equals(UNNAMED) && ofRival > ofOwn * OUTWEIGHS) ? rival : own;
     }
 
@@ -154,6 +156,10 @@ public record Builds(
                 .filter(each -> of(each.getKey()).equals(build))
                 .map(Map.Entry::getValue)
                 .reduce(Traffic.NONE, Traffic::plus);
+    }
+
+    private long sizeOf(String build) {
+        return oldestFirst.stream().map(this::of).filter(build::equals).count();
     }
 
     private int oldestOf(String build) {
