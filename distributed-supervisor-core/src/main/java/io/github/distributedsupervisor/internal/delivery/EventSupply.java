@@ -77,7 +77,7 @@ final class EventSupply implements RemoteDispatcher.Reader {
         this.batch = BATCH + parts.type().concurrency() * batches.size;
         this.readAhead =
                 new ReadAhead(batch, parts.type().interval(), parts.time().nanos());
-        this.failedOverAt = reception.failedOverAt();
+        this.failedOverAt = reception.hostLostAt();
         this.reads =
                 new Step(parts, changes, 1, failedOverAt > 0 && reception.mayHaveKilledHost() ? AFTER_EARLY_LOSS : 0);
     }

@@ -369,6 +369,11 @@ public class ChildHost {
 
     /** Starts a child whose record names this node. Replies when {@code onStart} has returned. */
     public void begin(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
+        begin(record, reason, false, replyTo);
+    }
+
+    /** @param afterOwn whether the instance before was one of this process, so that no process has died */
+    public void begin(ChildRecord record, StartReason reason, boolean afterOwn, Consumer<NodeReply> replyTo) {
         Lease lease = life.fencing.leaseOf(record); // first, because it can be given up at any moment
         if (life.fencing.stops(record)) {
             replyTo.accept(NodeReply.RETRY); // the child would wait here, and may run on another node
@@ -410,6 +415,7 @@ public class ChildHost {
         }
         child.addStartWaiter(replyTo);
         children.catalog.hosts(record);
+        child.followsOwn = afterOwn;
         child.failedOverAt = reason == StartReason.FAILOVER ? time.epochMillis() : 0;
         if (reason == StartReason.FAILOVER && record.followsRow()) {
             parts.node().failedOver(child.name);

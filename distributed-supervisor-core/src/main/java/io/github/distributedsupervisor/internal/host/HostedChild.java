@@ -91,6 +91,9 @@ public final class HostedChild {
     /** See {@link io.github.distributedsupervisor.internal.turn.hosting.Reception#failedOverAt}. */
     volatile long failedOverAt;
 
+    /** Whether its row named this node before the claim. */
+    volatile boolean followsOwn;
+
     /** The alarm for its next run. */
     @Nullable
     Alarm alarm;

@@ -107,6 +107,11 @@ public final class Receivers {
             }
 
             @Override
+            public long hostLostAt() {
+                return child.followsOwn ? 0 : child.failedOverAt;
+            }
+
+            @Override
             public boolean mayHaveKilledHost() {
                 return child.record().history().suspicion().deaths() > 0;
             }

@@ -272,6 +272,7 @@ public final class Claims {
                     host.begin(
                             mine,
                             ranHere ? StartReason.RESTART : reason,
+                            record.hostedBy(directory.self()),
                             telling(mine.name(), directory.self(), replyTo));
                 } else {
                     replyTo.accept(NodeReply.RETRY);

@@ -27,6 +27,9 @@ public interface Reception {
     /** When the child has come here from a lost host, in epoch millis; 0 if it has not, or a message has dealt with that. */
     long failedOverAt();
 
+    /** The same, but 0 if that host was this process. No message has killed it then. */
+    long hostLostAt();
+
     /** Whether the child had only just started on that host. It must then run well here, or it is blamed for both losses. */
     boolean mayHaveKilledHost();
 

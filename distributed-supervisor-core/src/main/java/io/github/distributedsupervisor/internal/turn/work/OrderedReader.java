@@ -145,8 +145,8 @@ public final class OrderedReader implements Attempt.Receiver {
             yieldPlace(DONE);
             return null;
         }
-        long failedOverAt = reception.failedOverAt(); // only a message that was due before it can have caused it
-        boolean hostWasLost = next.dueSince() < failedOverAt && !next.holdsBack(failedOverAt);
+        long lostAt = reception.hostLostAt(); // only a message that was due before it can have caused it
+        boolean hostWasLost = next.dueSince() < lostAt && !next.holdsBack(lostAt);
         Attempt attempt = new Attempt(this, parts.services(), transactions, next, hostWasLost);
         if (hostWasLost || next.failure() != null) {
             alone = MOST_SHARED;
