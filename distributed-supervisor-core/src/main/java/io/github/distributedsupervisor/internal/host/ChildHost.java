@@ -372,7 +372,11 @@ public class ChildHost {
         begin(record, reason, false, replyTo);
     }
 
-    /** @param afterOwn whether the instance before was one of this process, so that no process has died */
+    /**
+     * The same for a claim.
+     *
+     * @param afterOwn whether the instance before was one of this process, so that no process has died
+     */
     public void begin(ChildRecord record, StartReason reason, boolean afterOwn, Consumer<NodeReply> replyTo) {
         Lease lease = life.fencing.leaseOf(record); // first, because it can be given up at any moment
         if (life.fencing.stops(record)) {
