@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.Durable;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.SupervisedEntity;
 import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.operations.NodeRole;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -191,6 +192,32 @@ class FastFailoverTest {
     @SupervisedChild(value = "transactional", onDemand = true, answers = Refused.class)
     public static class TransactionalCart extends CartChild {}
 
+    /** Its only call ends it. */
+    @SupervisedEntity(value = "voucher", transactional = false)
+    public static class Voucher implements Child, Stateful<String> {
+        private ChildContext context;
+
+        @Override
+        public void onStart(ChildContext started) {
+            context = started;
+        }
+
+        @Override
+        public Object onCall(Object message) {
+            HOOKS.remove(context.name()).run();
+            context.terminate();
+            return STATE;
+        }
+
+        @Override
+        public String captureState() {
+            return STATE;
+        }
+
+        @Override
+        public void restoreState(String state) {}
+    }
+
     @Durable
     public static class Ordinary implements Child, Stateful<String> {
         @Override
@@ -228,7 +255,7 @@ class FastFailoverTest {
         cluster = SupervisorCluster.builder()
                 .nodes(1)
                 .database(Duration.ofSeconds(30))
-                .childTypes(List.of(CartChild.class, ReentrantCart.class, TransactionalCart.class))
+                .childTypes(List.of(CartChild.class, ReentrantCart.class, TransactionalCart.class, Voucher.class))
                 .configurer(new ClusterConfigurer() {
                     @Override
                     public void supervisor(DistributedSupervisorBuilder builder, int node) {
@@ -314,6 +341,28 @@ class FastFailoverTest {
 
         outcomes.forEach((way, outcome) ->
                 assertThat(outcome.join()).as(way.name()).doesNotContain(STATE).contains("is quarantined"));
+    }
+
+    @Test
+    void entityThatEndsItselfDuringALapseGivesItsAnswer() {
+        String name = newName("voucher");
+        CompletableFuture<Boolean> lapsed = new CompletableFuture<>();
+        HOOKS.put(name, () -> {
+            cluster.database().makeUnavailableFor(0);
+            await().during(Duration.ofMillis(1_300)).until(() -> true);
+            lapsed.complete(true);
+        });
+        CompletableFuture<String> answer = CompletableFuture.supplyAsync(
+                () -> outcomeOf(() -> supervisor.call(name, "redeem", PATIENCE)), task -> new Thread(task).start());
+        try {
+            await().until(lapsed::isDone);
+            await().during(Duration.ofMillis(300)).until(() -> !answer.isDone());
+        } finally {
+            cluster.database().makeAvailable();
+        }
+
+        assertThat(answer.join()).isEqualTo(STATE);
+        await().until(() -> !otherNode.row(name).live());
     }
 
     @Test

@@ -177,6 +177,12 @@ public class ProcessEvents implements ProcessOwner {
     }
 
     @Override
+    public boolean isHeldAlone(RunningChild process) {
+        HostedChild child = children.of(process);
+        return child != null && !child.needsLeaseOfNode();
+    }
+
+    @Override
     public long failedOverAt(String name) {
         HostedChild child = children.find(name);
         return child == null ? 0 : child.failedOverAt;

@@ -116,6 +116,11 @@ record WeakOwner(ProcessOwner host, Simulation simulation) implements ProcessOwn
     }
 
     @Override
+    public boolean isHeldAlone(RunningChild process) {
+        return host.isHeldAlone(process);
+    }
+
+    @Override
     public boolean startsFromStore(RunningChild process) {
         return host.startsFromStore(process);
     }

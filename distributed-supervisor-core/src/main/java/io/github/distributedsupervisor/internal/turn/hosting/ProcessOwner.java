@@ -94,6 +94,11 @@ public interface ProcessOwner {
         return false;
     }
 
+    /** Whether the row alone decides about each save of this process, so that none waits for a lease. Any thread. */
+    default boolean isHeldAlone(RunningChild process) {
+        return false;
+    }
+
     /** See {@link Reception#failedOverAt}. Any thread. */
     default long failedOverAt(String name) {
         return 0;

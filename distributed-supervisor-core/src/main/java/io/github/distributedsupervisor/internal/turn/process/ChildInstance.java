@@ -354,7 +354,8 @@ final class ChildInstance {
     /** Stops an instance that has crashed, or has asked for its end. */
     void end() {
         ending.hear(Ending.Heard.NOBODY);
-        boolean mayWait = parts.services().permit().getAsBoolean();
+        boolean mayWait = parts.services().permit().getAsBoolean()
+                || parts.owner().isHeldAlone(parts.link().process());
         if (ending.terminates()) {
             background.stop(StopReason.TERMINATED); // its last elements wait for the commit, like its last answers
             CompletableFuture<Checkpoint> commit = turns.commits.commitTermination();
