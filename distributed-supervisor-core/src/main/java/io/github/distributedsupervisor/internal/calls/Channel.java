@@ -2,10 +2,8 @@ package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
-import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.ShortLeases;
-import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,7 +13,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class Channel {
 
     private static final int WINDOW = 1_024;
-    private static final BackOff PAUSES = BackOff.doubling(2, 100);
     private static final long IDLE_NANOS = 10_000_000_000L;
     /** A message that was not refused within this time is in the mailbox. */
     private static final long REFUSAL_NANOS = 1_000_000_000L;
@@ -44,7 +40,7 @@ final class Channel {
     private static final Reply.Lost GONE = new Reply.Lost("its node does not answer");
 
     private final String name;
-    private final boolean mayBeLeased;
+    private final ChannelRoute route;
     private final Channels channels;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Pending> waiting = new ArrayDeque<>();
@@ -54,36 +50,13 @@ final class Channel {
     private final SharedSpace.Part space;
     private final List<Pending> refused = new ArrayList<>();
     private @Nullable LeftMessages left;
-    private volatile @Nullable String route;
-    private @Nullable String hint;
-    private Whereabouts.Found delay = Whereabouts.Found.ON_ITS_WAY;
     private boolean recovering;
 
     /** Whether the node has said in this session that the child is not there. */
     private boolean isReturning;
 
-    private boolean searching;
-
-    /** Whether the search may start a child. The oldest message decides. */
-    private boolean creating;
-
-    /** Whether the search is for more than notifications. */
-    private boolean called;
-
-    /** The tenant of that message. */
-    private @Nullable OwnerNote creator;
-
-    /** The name that the child has on its node. During an upgrade, it may lack the tenant. */
-    private String storedName;
-
     /** The numbers of the open calls that take effect once; null before the first. */
     private @Nullable NavigableSet<Long> open;
-
-    /** How many of the waiting messages have arrived since the search began. It may not have seen their child. */
-    private int arrived;
-
-    /** Null until a message goes to another node with a short lease. */
-    private @Nullable RouteProbe probe;
 
     private long arrivals;
     private boolean flushing;
@@ -98,7 +71,6 @@ final class Channel {
     /** The number of the last message that the child has taken. Earlier ones cannot be refused any more. */
     private long taken;
 
-    private long pauseMillis;
     private long usedNanos;
     /** Whether the child has taken a message, or was being handed off, since the last check of the deadlines. */
     private boolean reached;
@@ -109,8 +81,7 @@ final class Channel {
 
     Channel(String name, Channels channels) {
         this.name = name;
-        this.mayBeLeased = channels.whereabouts.mayBeLeased(name);
-        this.storedName = name;
+        this.route = new ChannelRoute(name, channels, this::found, this::pingEnded);
         this.channels = channels;
         this.reachedNanos = channels.time.nanos();
         this.session = channels.nextSession();
@@ -149,7 +120,7 @@ final class Channel {
             channels.requests.countWaiting(pending, 1);
             pending.arrival = ++arrivals;
             waiting.add(pending);
-            arrived++;
+            route.messageArrived();
             flush();
             if (!pending.delivered && !pending.isDone() && pending.kind.isAnswered()) {
                 pending.queued = true;
@@ -180,11 +151,11 @@ final class Channel {
         }
         flushing = true;
         try {
-            while (settle() && !waiting.isEmpty() && underWay.size() < WINDOW && !searching) {
+            while (settle() && !waiting.isEmpty() && underWay.size() < WINDOW && !route.isSearching()) {
                 if (left != null && left.keeps(waiting.element())) {
                     waiting.remove();
-                } else if (findRoute()) {
-                    if (isHeldBack(waiting.element()) || awaitsPing(waiting.element())) {
+                } else if (route.find(waiting)) {
+                    if (isHeldBack(waiting.element()) || route.awaitsPing(waiting.element())) {
                         return; // until the next reply or check of the deadlines
                     }
                     transmit(waiting.remove());
@@ -216,36 +187,19 @@ final class Channel {
         isReturning = false;
         session = channels.nextSession();
         nextSequence = 0;
-        route = null;
+        route.forget();
         return true;
     }
 
     private boolean isHeldBack(Pending next) {
         return channels.requests.holdsBack(
-                next, name, !underWay.isEmpty(), Objects.requireNonNull(route), channels.whereabouts);
-    }
-
-    // ---- a node that may have lost the child
-
-    private ShortLeases.@Nullable Line line() {
-        String node = route;
-        return mayBeLeased && node != null ? channels.whereabouts.lineTo(node) : null;
-    }
-
-    private RouteProbe probe() {
-        probe = probe == null ? new RouteProbe(channels, this::pingEnded) : probe;
-        return probe;
-    }
-
-    private boolean awaitsPing(Pending next) {
-        ShortLeases.Line line = line();
-        return line != null && probe().holdsBack(next, line);
+                next, name, !underWay.isEmpty(), Objects.requireNonNull(route.node()), channels.whereabouts);
     }
 
     private void pingEnded(ShortLeases.Line line) {
         lock.lock();
         try {
-            probe().pingEnded(line, this::flush);
+            route.probe().pingEnded(line, this::flush);
         } finally {
             lock.unlock();
         }
@@ -254,12 +208,11 @@ final class Channel {
     /** Goes on without the node of the route if the child can be had elsewhere, and passes on the notifications that it has. */
     private void leaveIfGone(long nowNanos, List<Pending> notifications) {
         Pending oldest = underWay.peek();
-        if (!mayBeLeased || (oldest == null && waiting.isEmpty())) {
+        if (!route.mayBeLeased || (oldest == null && waiting.isEmpty())) {
             return;
         }
         boolean slow = oldest != null && nowNanos - oldest.sentNanos > SLOW_NANOS;
-        ShortLeases.Line line = line();
-        boolean gone = line != null && probe().findsGone(line, slow);
+        boolean gone = route.findsGone(slow);
         // a host that returns calls while a long turn runs may have lost its lease
         if (!gone && !(slow && isReturning)) {
             return;
@@ -307,71 +260,14 @@ final class Channel {
     }
 
     boolean hasRoute() {
-        return route != null;
-    }
-
-    private boolean findRoute() {
-        if (route == null) {
-            // not directly after a refusal, because the mailbox on this node may be sealed
-            if (pauseMillis == 0 && hint == null && channels.whereabouts.isHere(name)) {
-                route = channels.self.get();
-                storedName = name;
-            } else {
-                search();
-            }
-        }
-        return route != null;
-    }
-
-    private void search() {
-        searching = true;
-        creating = waiting.element().creates;
-        creator = waiting.element().owner;
-        called = waiting.stream().anyMatch(pending -> !pending.isNotification());
-        arrived = 0;
-        String hinted = hint;
-        hint = null;
-        if (hinted != null && pauseMillis <= PAUSES.firstMillis()) {
-            pauseLonger(); // until a message is accepted, because two nodes may refer to each other
-            channels.later(PAUSES.firstMillis(), () -> found(Whereabouts.Found.at(hinted), null));
-            return;
-        }
-        channels.later(pauseMillis, () -> find().whenCompleteAsync(this::found, Runnable::run));
-    }
-
-    private CompletableFuture<Whereabouts.Found> find() {
-        try {
-            return channels.whereabouts.find(name, creator, creating, called);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(
-                    e); // too much load, or the node is shutting down: treat this like any failed search
-        }
+        return route.node() != null;
     }
 
     private void found(Whereabouts.@Nullable Found found, @Nullable Throwable failure) {
         List<Pending> unreachable = new ArrayList<>();
         lock.lock();
         try {
-            searching = false;
-            if (found != null && (!found.exists() || found.refusal() != null)) {
-                int newer = found.exists() ? 0 : arrived;
-                if (!found.exists() && found.remains() == null && found.answer() == null) {
-                    waiting.stream().limit(Math.max(0, waiting.size() - newer)).forEach(Pending::foundNoReceipts);
-                }
-                for (int i = waiting.size() - newer; i > 0 && wasSearchedFor(waiting.element()); i--) {
-                    unreachable.add(waiting.remove());
-                }
-            } else if (found == null || found.node() == null) {
-                Whereabouts.Found delayed = found == null ? Whereabouts.Found.ON_ITS_WAY : found;
-                // an attempt that is still under way must not hide why the store has refused the last one
-                delay = delay.isDelayedByStore() && delayed.equals(Whereabouts.Found.ON_ITS_WAY) ? delay : delayed;
-                pauseLonger();
-                pauseMillis = Math.max(pauseMillis, delayed.pauseMillis());
-            } else {
-                route = found.node();
-                storedName = Objects.requireNonNullElse(found.storedName(), storedName);
-                delay = delay.isDelayedByStore() ? Whereabouts.Found.ON_ITS_WAY : delay;
-            }
+            route.found(found, waiting, unreachable);
             flush();
         } finally {
             lock.unlock();
@@ -389,15 +285,6 @@ final class Channel {
         }
     }
 
-    /** The search for a hint cannot start an entity that needs its caller's tenant. */
-    private boolean wasSearchedFor(Pending pending) {
-        return !pending.creates || (creating && (creator != null || pending.owner == null));
-    }
-
-    private void pauseLonger() {
-        pauseMillis = PAUSES.after(pauseMillis);
-    }
-
     private void transmit(Pending pending) {
         if (pending.isDone()) {
             return;
@@ -409,12 +296,12 @@ final class Channel {
         underWay.add(pending);
         channels.requests.countSent(pending, 1);
         pending.sentNanos = channels.time.nanos();
-        ShortLeases.Line line = line();
+        ShortLeases.Line line = route.line();
         // only the first message of a session can enter the mailbox of a later claim
         long sentAt = line != null && pending.sequence == 0 ? channels.time.epochMillis() : 0;
-        Envelope envelope = pending.envelope(storedName, channels.self.get(), session, sentAt);
+        Envelope envelope = pending.envelope(route.storedName(), channels.self.get(), session, sentAt);
         try {
-            channels.wire.transmit(Objects.requireNonNull(route), envelope, reply -> {
+            channels.wire.transmit(Objects.requireNonNull(route.node()), envelope, reply -> {
                 if (line != null && !(reply instanceof Reply.Lost || reply instanceof Reply.Refused)) {
                     line.heard();
                 }
@@ -491,10 +378,10 @@ final class Channel {
         }
         if (reply instanceof Reply.Lost lost) {
             recovering = true;
-            pauseLonger();
+            route.pauseLonger();
             return prepareRepetition(pending, lost);
         }
-        pauseMillis = 0;
+        route.accepted();
         full = false;
         reached = true;
         if (!(reply instanceof Reply.Invalid || reply instanceof Reply.TooLarge)) {
@@ -509,10 +396,10 @@ final class Channel {
             full = refusal.reason() == Reply.Reason.FULL;
         }
         if (refusal.betterNode() != null) {
-            hint = refusal.betterNode();
+            route.referTo(refusal.betterNode());
             reached = true;
         } else if (first && refusal.reason() != Reply.Reason.OUT_OF_ORDER) {
-            pauseLonger(); // only once for all messages that were sent together
+            route.pauseLonger(); // only once for all messages that were sent together
         }
     }
 
@@ -520,7 +407,7 @@ final class Channel {
     void avoid(String node) {
         lock.lock();
         try {
-            if (node.equals(route)) {
+            if (node.equals(route.node())) {
                 recovering = true;
                 flush();
             }
@@ -555,7 +442,7 @@ final class Channel {
             expired.stream().filter(each -> each.delivered).forEach(each -> channels.requests.countSent(each, -1));
             leaveIfGone(nowNanos, notifications);
             if (!expired.isEmpty()
-                    || mayBeLeased
+                    || route.mayBeLeased
                     || (!waiting.isEmpty() && waiting.element().isRefusableRequest())) {
                 flush();
             }
@@ -603,7 +490,7 @@ final class Channel {
                 max,
                 Pending::isRefusableRequest,
                 () -> ChannelFailures.tooManyRequests(
-                        name, route == null ? delay.delay() : null, channels.requests.limit()));
+                        name, route.node() == null ? route.delay() : null, channels.requests.limit()));
     }
 
     /** Fails the calls whose time ends before the child can have a node. */
@@ -652,7 +539,7 @@ final class Channel {
     boolean retireIfIdle(long nowNanos) {
         lock.lock();
         try {
-            retired = !watched && !searching && nowNanos - usedNanos > IDLE_NANOS;
+            retired = !watched && !route.isSearching() && nowNanos - usedNanos > IDLE_NANOS;
             return retired;
         } finally {
             lock.unlock();
@@ -683,15 +570,7 @@ final class Channel {
     }
 
     private void finishLate(List<Pending> all) {
-        for (Pending pending : all) {
-            // without the database, the host of such a child returns its calls and cannot tell why
-            boolean byOutage =
-                    mayBeLeased && delay.equals(Whereabouts.Found.ON_ITS_WAY) && channels.whereabouts.databaseFails();
-            finish(
-                    pending,
-                    null,
-                    ChannelFailures.late(
-                            name, pending, full, byOutage ? "this node does not reach the database" : delay.delay()));
-        }
+        all.forEach(
+                pending -> finish(pending, null, ChannelFailures.late(name, pending, full, route.causeOfTimeout())));
     }
 }

@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.calls;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.TenantUpgrade;
 import io.github.distributedsupervisor.internal.calls.content.OwnerNote;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
@@ -11,7 +12,6 @@ import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
-import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.LeaseHolder;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.LeasePromise;
@@ -38,23 +38,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RegistryWhereabouts implements Whereabouts {
 
-    /** A search that never ends would hold up all later messages to that name. After this time, it begins again. */
-    private static final long CONFIRMATION_MILLIS = 10_000;
-
     /** After this time, a search pings the other members, and then looks regularly whether one is silent. */
     private static final long SLOW_MILLIS = 250;
 
     private static final long LOOK_MILLIS = 50;
-
-    private static final String MAY_STILL_RUN =
-            "a lost node may still run it, until cluster.outage-tolerance is over or an operator accepts the loss (acceptLostNodes)";
 
     private final NodeDirectory directory;
     private final RecordLookup records;
     private final ChildHost host;
     private final ChildTypes types;
     private final BooleanSupplier cutOff;
-    private final Supplier<CompletableFuture<@Nullable Void>> leaseRound;
+    private final RecordLocator locator;
+    private final TombstoneSearch tombstones;
     private final BiFunction<String, @Nullable StoredSpec, CompletableFuture<NodeReply>> wake;
     private final DirectWake direct;
     private final ShortLeases leases;
@@ -99,7 +94,8 @@ public final class RegistryWhereabouts implements Whereabouts {
         this.host = host;
         this.types = types;
         this.cutOff = cutOff;
-        this.leaseRound = leaseRound;
+        this.locator = new RecordLocator(directory, records);
+        this.tombstones = new TombstoneSearch(directory, records, this::read, leaseRound, timer);
         this.wake = wake;
         this.direct = direct;
         this.leases = leases;
@@ -119,7 +115,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             if (directory.isStopped()
                     || !leases.arePermitted()
                     || !mayBeLeased(name)
-                    || !directory.reachesHostOf(name.substring(0, name.indexOf(':')))) {
+                    || !directory.reachesHostOf(MessageTable.typeOf(name))) {
                 throw e;
             }
         }
@@ -127,11 +123,10 @@ public final class RegistryWhereabouts implements Whereabouts {
 
     @Override
     public boolean mayBeLeased(String name) {
-        int colon = name.indexOf(':');
-        if (colon < 0 || !leases.exist()) {
+        String type = MessageTable.typeOf(name);
+        if (type.isEmpty() || !leases.exist()) {
             return false;
         }
-        String type = name.substring(0, colon);
         LeasePromise.Kind kind = host.leasedAs(type);
         return types.knows(type)
                 ? kind == LeasePromise.Kind.ENTITY || kind == LeasePromise.Kind.LISTENER
@@ -215,16 +210,10 @@ public final class RegistryWhereabouts implements Whereabouts {
                                         upgrade.isPendingNow() ? found : Found.ON_ITS_WAY);
                             }
                             return found.remains() == null && found.answer() == null && upgrade.isRecent()
-                                    ? findEnded(owner.plain())
+                                    ? tombstones.findEnded(owner.plain())
                                     : CompletableFuture.completedFuture(found);
                         },
                         blocking);
-    }
-
-    /** A call may have ended its entity under the plain name, and lost its answer. */
-    private CompletableFuture<Found> findEnded(String plain) {
-        return read(plain)
-                .thenComposeAsync(record -> ended(record == null || record.live() ? null : record), Runnable::run);
     }
 
     @Override
@@ -334,7 +323,7 @@ public final class RegistryWhereabouts implements Whereabouts {
         String name = wanted.name();
         StoredSpec creates = wanted.creates();
         StoredSpec spec = record != null && record.live() ? record.spec() : creates;
-        if (spec != null && directory.isStopped() && !isTypeKnown(spec.type())) {
+        if (spec != null && directory.isStopped() && !locator.isTypeKnown(spec.type())) {
             return CompletableFuture.completedFuture(Found.refused("has executed nothing: " + NodeDirectory.STOPPED));
         }
         if (record == null || !record.live()) {
@@ -344,7 +333,7 @@ public final class RegistryWhereabouts implements Whereabouts {
             if (shortage != null) {
                 return CompletableFuture.completedFuture(Found.delayed(shortage));
             }
-            return search != Search.NOWHERE || creates != null ? wake(wanted, creates) : ended(record);
+            return search != Search.NOWHERE || creates != null ? wake(wanted, creates) : tombstones.ended(record);
         }
         if (record.phase() == Phase.PASSIVE) {
             return wake(wanted, creates);
@@ -352,7 +341,7 @@ public final class RegistryWhereabouts implements Whereabouts {
         if (record.phase() == Phase.RELEASED && record.spec().notes().suspended()) {
             return findSuspended(wanted, record);
         }
-        Found found = locate(record);
+        Found found = locator.locate(record);
         // the coordinator puts the child first, and answers when it runs
         return found.equals(Found.ON_ITS_WAY) && directory.view().needsClaim(record)
                 ? wake(wanted, creates)
@@ -371,49 +360,6 @@ public final class RegistryWhereabouts implements Whereabouts {
                                 "was stopped, because it is no longer declared. Its state is kept. Declare it again, or call supervisor.update(spec) to run it without a declaration"));
     }
 
-    private Found locate(ChildRecord record) {
-        ChildFailure failure = record.history().lastFailure();
-        if (record.phase() == Phase.QUARANTINED) {
-            return Found.refused("is quarantined"
-                    + (failure == null ? "" : ", last because of " + failure.summary())
-                    + "; release it from quarantine when the cause is fixed");
-        }
-        if (record.unreadable() && failure != null) {
-            return Found.refused("cannot be found: " + failure.summary());
-        }
-        String node = record.host();
-        boolean there = node != null && record.phase() != Phase.STOPPING && directory.isMember(node);
-        boolean takenAtOnce = LeasePromise.leaseOf(record) != null && records.searchWithoutHint(true) == Search.AT_ONCE;
-        String shortage = takenAtOnce || (there && !directory.self().equals(node)) ? null : directory.shortage();
-        // the coordinator asks the holder of an entity for it
-        long wait = node != null && !directory.isMember(node) && !LeasePromise.holdsAlone(record)
-                ? records.waitMillis(record)
-                : 0;
-        if (shortage != null || wait > 0) {
-            return Found.delayedFor(wait, Objects.requireNonNullElse(shortage, MAY_STILL_RUN));
-        }
-        String stopped = records.whyStoppedHere(record);
-        if (stopped != null) {
-            return Found.delayedByStore(stopped);
-        }
-        if (node == null || !there) {
-            return isTypeKnown(record.spec().type()) ? Found.ON_ITS_WAY : Found.delayed(typeNowhere(record));
-        }
-        return Found.at(node);
-    }
-
-    /** Whether a node can run the type. Also true while no node accepts children, because this is not known then. */
-    private boolean isTypeKnown(String type) {
-        ClusterView view = directory.view();
-        return view.readyNodes().isEmpty() || !view.nodesFor(type).isEmpty();
-    }
-
-    private static String typeNowhere(ChildRecord record) {
-        String type = record.spec().type();
-        return "no node has the child type '" + type + "'. Start a node whose application has a class with"
-                + " @SupervisedChild(\"" + type + "\"), or terminate the child";
-    }
-
     private CompletableFuture<Found> wake(Wanted wanted, @Nullable StoredSpec creates) {
         if (wanted.result().isDone()) {
             return wanted.result();
@@ -426,45 +372,14 @@ public final class RegistryWhereabouts implements Whereabouts {
     private CompletableFuture<Found> interpret(String name, NodeReply reply) {
         Reply.Failed thrown = reply.thrown();
         if (thrown != null) {
-            return (reply.hasReceipts() ? findRemains(name) : CompletableFuture.completedFuture(Found.NOTHING))
+            return (reply.hasReceipts()
+                            ? tombstones.findRemains(name)
+                            : CompletableFuture.completedFuture(Found.NOTHING))
                     .thenApplyAsync(found -> found.answering(thrown), Runnable::run);
         }
         return reply.status() == NodeReply.Status.NONE
-                ? findRemains(name)
+                ? tombstones.findRemains(name)
                 : CompletableFuture.completedFuture(afterWake(name, reply));
-    }
-
-    /** A tombstone has the answers to repeated calls. It may be only in its row, or may have just been restored. */
-    private CompletableFuture<Found> findRemains(String name) {
-        return read(name)
-                .thenComposeAsync(
-                        record -> record != null && record.live()
-                                ? CompletableFuture.completedFuture(Found.ON_ITS_WAY)
-                                : ended(record),
-                        Runnable::run);
-    }
-
-    /** A receipt answers a call only when it is confirmed, as for a child that runs. */
-    private CompletableFuture<Found> ended(@Nullable ChildRecord tombstone) {
-        if (tombstone == null || !tombstone.hasReceipts(directory.epochMillis())) {
-            return CompletableFuture.completedFuture(Found.NOTHING);
-        }
-        return timer.limit(records.whenFinal(tombstone, leaseRound), CONFIRMATION_MILLIS)
-                .thenComposeAsync(
-                        stored -> stored
-                                ? remainsOf(tombstone)
-                                : CompletableFuture.completedFuture(Found.delayed("its end is not stored yet")),
-                        Runnable::run);
-    }
-
-    /** Reads again, because the confirmation may have come only after a merge, which has replaced the tombstone. */
-    private CompletableFuture<Found> remainsOf(ChildRecord tombstone) {
-        return read(tombstone.name())
-                .thenApplyAsync(
-                        now -> now != null && !now.live() && now.startId().equals(tombstone.startId())
-                                ? Found.ended(now.state())
-                                : Found.ON_ITS_WAY,
-                        Runnable::run);
     }
 
     private Found afterWake(String name, NodeReply reply) {

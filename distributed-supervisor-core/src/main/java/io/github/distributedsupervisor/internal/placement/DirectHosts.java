@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.placement;
 
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
+import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.ShortLeases;
@@ -30,7 +31,7 @@ record DirectHosts(NodeContext context, ChildHost host, ChildTypes types) {
     @Nullable
     String choose(String name, boolean called) {
         NodeDirectory directory = context.directory();
-        String type = typeOf(name);
+        String type = MessageTable.typeOf(name);
         ClusterView view = directory.view();
         Set<String> fit = fitAmong(view.members());
         StoredSpec spec = new StoredSpec(type, name, new byte[0], Restart.PERMANENT, Shutdown.infinity());
@@ -46,10 +47,6 @@ record DirectHosts(NodeContext context, ChildHost host, ChildTypes types) {
                 .orElse(null);
     }
 
-    private static String typeOf(String name) {
-        return name.substring(0, Math.max(0, name.indexOf(':')));
-    }
-
     /**
      * A node that the usual placement prefers to the chosen one, and that may only pause. Null if there is none. So a node that
      * warms up, or whose build has no traffic, gets no child while the others live.
@@ -57,7 +54,7 @@ record DirectHosts(NodeContext context, ChildHost host, ChildTypes types) {
     @Nullable
     String preferredTo(String chosen, String name) {
         ClusterView view = context.directory().view();
-        Set<String> usual = view.nodesFor(typeOf(name), view.asker());
+        Set<String> usual = view.nodesFor(MessageTable.typeOf(name), view.asker());
         return usual.contains(chosen)
                 ? null
                 : usual.stream().filter(this::mayReturn).findFirst().orElse(null);
@@ -81,20 +78,18 @@ record DirectHosts(NodeContext context, ChildHost host, ChildTypes types) {
         return fit;
     }
 
-    private static boolean takesChildren(@Nullable Standing standing) {
-        return standing != null && standing.takesChildren();
-    }
-
     /** Whether this node may take a child of this type. A standby takes only entities, and only for a caller. */
     boolean mayTake(String type, boolean called) {
         LeasePromise.Kind kind = host.leasedAs(type);
         boolean isActive = context.leases().isAdmitted() && context.leases().holds();
+        Standing standing = context.guard().standing();
         return (kind == LeasePromise.Kind.LISTENER
                         ? isActive
                         : kind == LeasePromise.Kind.ENTITY && (isActive || called))
                 && types.offered().contains(type)
                 && !host.refusesNew()
-                && takesChildren(context.guard().standing());
+                && standing != null
+                && standing.takesChildren();
     }
 
     /** Whether the application of a member is not ready, while that of this node is. */
