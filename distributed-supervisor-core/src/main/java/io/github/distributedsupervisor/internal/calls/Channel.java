@@ -455,6 +455,11 @@ final class Channel {
         }
     }
 
+    /** Whether the child outlasts a failure of its node, as long as the database answers. */
+    boolean failsOverSoon() {
+        return route.mayBeLeased;
+    }
+
     boolean isStalledSince(long nanos) {
         return progressNanos - nanos <= 0;
     }

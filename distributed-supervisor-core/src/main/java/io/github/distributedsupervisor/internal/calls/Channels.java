@@ -35,6 +35,9 @@ public final class Channels {
     private static final long TICK_MILLIS = 20;
     private static final long RETIRE_MILLIS = 5_000;
 
+    /** A check of the deadlines that is this late shows a pause of the process. */
+    private static final long PAUSE_NANOS = 1_000_000_000L;
+
     private final ConcurrentMap<String, Channel> channels = new ConcurrentHashMap<>();
     /** The channels that had messages at the last tick, or have got one since. */
     private final Queue<Channel> watched = new ConcurrentLinkedQueue<>();
@@ -52,6 +55,12 @@ public final class Channels {
     private final Capacity capacity;
     private final AtomicBoolean ticking = new AtomicBoolean();
     private volatile boolean closed;
+
+    /** When the next check of the deadlines was planned. */
+    private volatile long plannedNanos;
+
+    /** Until then no request is refused, because a pause of this process has made all children look stalled. */
+    private volatile long graceEndNanos;
 
     /**
      * The limits for messages that wait or are being sent.
@@ -82,6 +91,7 @@ public final class Channels {
         this.time = time;
         this.timer = timer;
         this.capacity = capacity;
+        this.graceEndNanos = time.nanos();
     }
 
     /** Starts to remove idle channels. */
@@ -179,6 +189,7 @@ public final class Channels {
     private void tickSoon() {
         if (!watched.isEmpty() && !ticking.get() && ticking.compareAndSet(false, true)) {
             try {
+                plannedNanos = time.nanos();
                 later(TICK_MILLIS, this::tick);
             } catch (Throwable e) {
                 ticking.set(false);
@@ -189,6 +200,9 @@ public final class Channels {
 
     private void tick() {
         long now = time.nanos();
+        if (now - plannedNanos > PAUSE_NANOS) {
+            graceEndNanos = now + RequestLimit.STALL_NANOS;
+        }
         Iterator<Channel> each = watched.iterator();
         // counted, because busy senders may add channels as fast as this loop removes them
         for (int left = watched.size(); left > 0 && each.hasNext(); left--) {
@@ -211,14 +225,16 @@ public final class Channels {
 
     /** Refuses the unsent calls to stalled children that exceed the limit, beginning with the newest channel. */
     private void refuseExcessRequests(long now) {
-        if (!requests.isExceeded()) {
+        if (!requests.isExceeded() || now - graceEndNanos < 0) {
             return;
         }
-        long since = now - RequestLimit.stallNanos(whereabouts.isFailing());
+        boolean failing = whereabouts.isFailing();
+        boolean outage = whereabouts.databaseFails();
         List<Channel> stalled = watched.stream()
                 .distinct()
-                .filter(channel ->
-                        channel.isStalledSince(since) || channel.isBehindSince(now - RequestLimit.STALL_NANOS))
+                .filter(channel -> channel.isStalledSince(
+                                now - RequestLimit.stallNanos(channel.failsOverSoon() ? outage : failing))
+                        || channel.isBehindSince(now - RequestLimit.STALL_NANOS))
                 .toList();
         int excess = stalled.stream().mapToInt(Channel::waitingRequests).sum() - requests.limit();
         for (int i = stalled.size() - 1; i >= 0 && excess > 0; i--) {

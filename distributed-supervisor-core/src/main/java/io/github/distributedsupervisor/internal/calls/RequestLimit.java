@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  */
 public final class RequestLimit {
 
-    /** Long enough for the first calls of a cold JVM. */
+    /** Long enough for the first calls of a cold JVM, and for the failover of an entity. */
     static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /** Long enough for the children that the failure has spared. */
@@ -74,8 +74,12 @@ public final class RequestLimit {
         return sent.get() >= limit() && ((isBusy && isSequential.test(child)) || whereabouts.isSilent(node));
     }
 
-    /** How long a child may give no answer before it counts as stalled. */
-    static long stallNanos(boolean clusterIsFailing) {
-        return clusterIsFailing ? STALL_NANOS_IN_FAILURE : STALL_NANOS;
+    /**
+     * How long a child may give no answer before it counts as stalled.
+     *
+     * @param hopeless whether a failure is known that will keep the child from answering soon
+     */
+    static long stallNanos(boolean hopeless) {
+        return hopeless ? STALL_NANOS_IN_FAILURE : STALL_NANOS;
     }
 }

@@ -58,6 +58,11 @@ final class HandDrivenTime extends ScheduledThreadPoolExecutor implements Time {
         nanos = end;
     }
 
+    /** Lets time pass in which no task runs, as in a frozen process. */
+    void freeze(Duration duration) {
+        nanos += duration.toNanos();
+    }
+
     @Override
     public long epochMillis() {
         return 1_700_000_000_000L + millis();

@@ -16,6 +16,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A web server with eight threads, of which four may wait for children that do not answer. */
 class RequestLimitTest {
@@ -139,6 +141,33 @@ class RequestLimitTest {
         time.pass(Duration.ofMillis(300));
 
         assertThat(sent()).containsExactly("1", "2", "3", "4");
+        assertThat(refused()).containsExactly("5", "6", "7", "8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void requestsOutlastTheFailoverOfEntitiesUnlessTheDatabaseFails(boolean outage) {
+        network.lines.put("lost", null);
+        network.silent.add("lost");
+        network.databaseFails = outage;
+        CompletableFuture<Found> failover = new CompletableFuture<>();
+        network.search = name -> failover;
+        request(6, i -> "cart:" + i);
+        time.pass(Duration.ofSeconds(2));
+        failover.complete(Found.at("node-2"));
+
+        assertThat(refused()).hasSize(outage ? 2 : 0);
+        assertThat(sent()).hasSize(outage ? 4 : 6);
+    }
+
+    @Test
+    void pauseOfThisProcessIsNotBlamedOnTheChildren() {
+        request(8, i -> "cart");
+        time.freeze(Duration.ofSeconds(10));
+        time.pass(Duration.ofSeconds(2));
+        assertThat(refused()).isEmpty();
+
+        time.pass(Duration.ofSeconds(2));
         assertThat(refused()).containsExactly("5", "6", "7", "8");
     }
 
