@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * which is valid until the instance has stopped. Timers run like messages: one at a time, and never while the child
  * handles a message.
  *
- * <p>Call {@link #checkpoint}, {@code consume}, {@code watch}, {@link #remind} and {@link #cancelReminder} only from the child's own
+ * <p>Call {@link #checkpoint}, {@code consume}, {@code watch}, {@code startLinked}, {@link #remind} and {@link #cancelReminder} only from the child's own
  * methods and timers. All other methods may be called on any thread.
  */
 public interface ChildContext {
@@ -201,6 +201,51 @@ public interface ChildContext {
      * @since 0.8.0
      */
     <T> Consumption subscribe(Topic<T> topic, Consumer<? super T> onMessage, Runnable onMissed);
+
+    /**
+     * Starts a linked child whose crash restarts only itself. See {@link #startLinked(ChildSpec, OnCrash)}.
+     *
+     * @param spec describes the child
+     * @return its reference
+     * @since 0.8.0
+     */
+    default ChildRef startLinked(ChildSpec spec) {
+        return startLinked(spec, OnCrash.RESTART_ONE);
+    }
+
+    /**
+     * Starts a child that belongs to this instance, and waits for its {@link Child#onStart}. It runs on this node, beside this
+     * child, and has its tenant and its {@link #incarnation}.
+     *
+     * <p>When this instance stops for any reason, its linked children stop in the reverse order, before its own {@link
+     * Child#onStop}. So start them in {@code onStart}, and they follow this child through each move and restart. They have no
+     * record, and so no saved state, reminders or schedules.
+     *
+     * <p>A linked child restarts like a worker. If it exceeds a limit on its restarts, this child crashes. It may send casts to
+     * this child, but must not wait for a call to it, because this child waits for its start and its stop.
+     *
+     * @param spec describes the child. Its name only tells it from the other linked children of this one, and is by default its type
+     * @param onCrash what restarts when that child crashes
+     * @return its reference, with a name such as {@code @linked:feed:7/parser}, which all nodes can call and watch
+     * @throws io.github.distributedsupervisor.exception.ChildStartException when it fails to start; nothing remains of it
+     * @throws io.github.distributedsupervisor.exception.ChildAlreadyStartedException when this instance has a linked child with
+     *     that name
+     * @throws IllegalArgumentException when its class has a saved state, or the spec has a node, a schedule or an idle time
+     * @throws IllegalStateException when this is not called on the child's own thread, in {@code onStop}, or by an entity after
+     *     its start
+     * @since 0.8.0
+     */
+    ChildRef startLinked(ChildSpec spec, OnCrash onCrash);
+
+    /**
+     * Ends a linked child after its current message, and waits until it has stopped. The others go on.
+     *
+     * @param child from {@link #startLinked}
+     * @return false when this instance has no such linked child
+     * @throws IllegalStateException when this is not called on the child's own thread
+     * @since 0.8.0
+     */
+    boolean stopLinked(ChildRef child);
 
     /**
      * Runs {@link Child#onSchedule} once, after some time. Unlike a {@linkplain #schedule timer}, a reminder belongs to

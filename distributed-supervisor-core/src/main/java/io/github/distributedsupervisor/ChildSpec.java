@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -96,6 +97,7 @@ public final class ChildSpec {
         private Restart restart = Restart.PERMANENT;
         private @Nullable Shutdown shutdown;
         private @Nullable RestartIntensity intensity;
+        private @Nullable RestartBackOff backOff;
         private @Nullable NodePin pin;
         private Duration passivateAfter = NEVER;
         private @Nullable Duration expireAfter;
@@ -235,6 +237,27 @@ public final class ChildSpec {
     }
 
     /**
+     * Sets the delays before the restarts after crashes and failed starts, in place of those of the supervisor. The first
+     * restart is immediate, and the delays double.
+     *
+     * @param initial the delay before the second restart, at least a millisecond
+     * @param max the longest delay, at most a year
+     * @return a changed copy
+     * @see RestartBackOff
+     * @since 0.8.0
+     */
+    public ChildSpec backOff(Duration initial, Duration max) {
+        RestartBackOff usual = RestartBackOff.DEFAULT;
+        RestartBackOff chosen = new RestartBackOff(
+                initial.truncatedTo(ChronoUnit.MILLIS),
+                usual.multiplier(),
+                max.truncatedTo(ChronoUnit.MILLIS),
+                usual.jitter(),
+                usual.resetAfter());
+        return with(copy -> copy.backOff = chosen);
+    }
+
+    /**
      * Runs the child on a certain node whenever that node is available, and on another node otherwise.
      *
      * @param node the name or address of the node
@@ -246,7 +269,8 @@ public final class ChildSpec {
 
     /**
      * Runs the child only on a certain node. While that node is not available, the child does not run and its status is
-     * {@link ChildStatus#WAITING}.
+     * {@link ChildStatus#WAITING}. A {@linkplain Restart#TEMPORARY temporary} child does not wait: its start is refused, and it
+     * ends when that node is drained or lost.
      *
      * @param node the name or address of the node
      * @return a changed copy
@@ -379,6 +403,16 @@ public final class ChildSpec {
      */
     public Optional<RestartIntensity> intensity() {
         return Optional.ofNullable(content.intensity);
+    }
+
+    /**
+     * The delays before its restarts.
+     *
+     * @return empty when those of the supervisor apply
+     * @since 0.8.0
+     */
+    public Optional<RestartBackOff> backOff() {
+        return Optional.ofNullable(content.backOff);
     }
 
     /**

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,6 +108,7 @@ public interface DistributedSupervisor extends AutoCloseable {
      *
      * @param spec describes the child
      * @return its reference
+     * @throws NodeUnavailableException when the child is temporary, and its required node is not available
      * @throws ChildAlreadyStartedException when the name is taken
      * @throws NameTakenException when an object is {@linkplain #register registered} under the name
      * @throws ChildStartException when the child failed to start; its name is free again
@@ -225,7 +227,8 @@ public interface DistributedSupervisor extends AutoCloseable {
     /**
      * Gives an existing child another spec. It keeps its name, its state and its reminders, and unchanged schedules keep
      * their times. It is restarted only if its type or its arguments change: then it stops after its current message,
-     * and this method waits until it has started again. A child that sleeps or is quarantined stays so.
+     * and this method waits until it has started again. A child that sleeps or is quarantined stays so. If its {@link
+     * Child#onStart} is still running, that gets the {@linkplain ChildSpec#shutdown time of a stop}, and is then interrupted.
      *
      * @param spec the whole new spec, with the name of the child
      * @return a reference to the child
@@ -235,6 +238,46 @@ public interface DistributedSupervisor extends AutoCloseable {
      * @throws IllegalArgumentException when the spec has no name, or contradicts a declaration that is applied
      */
     ChildRef update(ChildSpec spec);
+
+    /**
+     * Makes a worker have a spec: creates it if it is missing, and {@linkplain #update updates} it if its spec differs. Any number
+     * of nodes can call this at once.
+     *
+     * <p>It returns when the spec is saved, and does not wait for {@link Child#onStart}. A start that fails, also the first one, is
+     * repeated like that after a crash, with the {@linkplain ChildSpec#backOff back-off}. A quarantined worker starts again if its
+     * type or its arguments change.
+     *
+     * @param spec the whole spec, with the name of the worker
+     * @return its reference
+     * @throws IllegalArgumentException when the spec has no name, is that of an entity, or contradicts a declaration
+     * @throws ChildStartException when no node knows the type
+     * @throws ChildUnavailableException when this was not done in time; it may still happen
+     * @since 0.8.0
+     */
+    ChildRef ensure(ChildSpec spec);
+
+    /**
+     * Makes the workers whose names have a prefix match a list, such as the rows of a table. It {@linkplain #ensure ensures} each
+     * spec, and {@linkplain #terminateChild(String) terminates} the other workers, with their states.
+     *
+     * <pre>{@code
+     * supervisor.ensureAll("feed:", () -> feeds.findAll().stream().map(Feed::spec).toList());
+     * }</pre>
+     *
+     * <p>Any number of nodes can call this at once. A worker is changed only by a list that was read after its record, and
+     * after each change the list is read again. So an old list never undoes the work of a newer one. If the supplier throws an
+     * exception, nothing more is changed. If one spec fails, the others are applied first, and its worker stays as it is.
+     *
+     * <p>It terminates no entity, job, listener, declared child, or child that a message has created. With tenants, it terminates
+     * only workers of the current tenant, or those without a tenant if the thread has none.
+     *
+     * @param prefix the beginning of the names, not empty
+     * @param specs reads the committed data anew each time. It is called on this thread, at least once
+     * @throws IllegalArgumentException when a name lacks the prefix, or occurs twice
+     * @throws IllegalStateException in a transaction that may write, whose rows the other nodes would not see
+     * @since 0.8.0
+     */
+    void ensureAll(String prefix, Supplier<? extends Collection<ChildSpec>> specs);
 
     /**
      * Lets a quarantined child start again, and resets its count of restarts. Does not wait for the start. Call this

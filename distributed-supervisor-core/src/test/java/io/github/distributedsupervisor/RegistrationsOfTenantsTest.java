@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor;
 
+import static io.github.distributedsupervisor.ThreadTenant.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -9,7 +10,6 @@ import io.github.distributedsupervisor.exception.InvalidNameException;
 import io.github.distributedsupervisor.exception.NameTakenException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.operations.RegistrationPage;
-import io.github.distributedsupervisor.spi.ContextPropagator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -24,31 +24,11 @@ import org.junit.jupiter.api.Test;
 /** Two tenants have the same names, on two nodes without a database. */
 class RegistrationsOfTenantsTest {
 
-    private static final ThreadLocal<@Nullable String> TENANT = new ThreadLocal<>();
     private static TestCluster cluster;
-
-    private static final class Propagator implements ContextPropagator {
-        @Override
-        public String name() {
-            return "tenant";
-        }
-
-        @Override
-        public @Nullable Object capture() {
-            return TENANT.get();
-        }
-
-        @Override
-        public Runnable restore(@Nullable Object value) {
-            String before = TENANT.get();
-            TENANT.set((String) value);
-            return () -> TENANT.set(before);
-        }
-    }
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.of(2, builder -> builder.propagate(new Propagator()));
+        cluster = TestCluster.of(2, builder -> builder.propagate(new ThreadTenant()));
     }
 
     @AfterAll

@@ -19,7 +19,7 @@ final class WaitsAndQueues {
             "PublishingInstance", // the last messages of a stopped child to arrive: 1 s
             "NodeQuestions", // the answers of other nodes: 2 s
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
-            "ElasticExecutor", // the futures of Messenger and DefaultSupervisor
+            "ElasticExecutor", // the futures of Messenger, DefaultSupervisor and LinkedGroup
             "EventDispatcher", // listeners, on close: 1 s
             "MapWrites", // a write into the map: 60 s
             "GuardedPlacement", // the application's placement strategy: 500 ms
@@ -44,7 +44,7 @@ final class WaitsAndQueues {
     static final DescribedPredicate<JavaClass> UNTIMED_WAITS = listed(
             "UNTIMED_WAITS",
             "DefaultSupervisor", // each request has a timeout, and close ends it
-            "ElasticExecutor", // the futures of the other two always complete
+            "ElasticExecutor", // the futures of the other two always complete, and LinkedGroup has start-timeout
             "Messenger"); // timeouts are checked every 20 ms, and close ends all messages
 
     /** A queue counts its bytes, or holds small entries: a few references and one name, less than 1 KB. */
@@ -69,6 +69,7 @@ final class WaitsAndQueues {
             "HeldAnswers", // mailbox.max-memory for all, and one answer more for each child
             "HintQueue", // for each child, the copies of its record that no later one replaces
             "Inbox", // one reply for each open message of a node, until that was silent for two minutes
+            "LinkedGroup", // a few steps for each linked child
             "ListenerQueue", // 32 MB and one event; more are dropped and counted
             "Mailbox", // mailbox.capacity for each child, mailbox.max-memory for all
             "Messenger", // answers without a callback thread: mailbox.max-memory, then asynchronous calls are refused

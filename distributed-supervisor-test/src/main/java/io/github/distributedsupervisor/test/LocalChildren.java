@@ -36,6 +36,7 @@ final class LocalChildren {
 
     final ProbedWorld world;
     private final ChildTypes types;
+    private final Runnable runLinked;
     private final Map<String, ProbedLife> lives = new LinkedHashMap<>();
 
     /** The children of the fixture that this test has not used yet. */
@@ -43,7 +44,8 @@ final class LocalChildren {
 
     final EntityRestores restores;
 
-    LocalChildren(ProbedWorld world, ChildTypes types, List<ChildRecord> fixture) {
+    LocalChildren(ProbedWorld world, ChildTypes types, List<ChildRecord> fixture, Runnable runLinked) {
+        this.runLinked = runLinked;
         fixture.forEach(record -> stored.put(record.name(), record));
         this.restores = new EntityRestores(types);
         this.world = world;
@@ -118,7 +120,7 @@ final class LocalChildren {
         return start(spec, UUID.randomUUID());
     }
 
-    private ProbedLife start(StoredSpec spec, UUID startId) {
+    ProbedLife start(StoredSpec spec, UUID startId) {
         if (!types.knows(spec.type())) {
             throw new UnknownChildTypeException(
                     spec.type(),
@@ -159,6 +161,7 @@ final class LocalChildren {
     private void runAll() {
         do {
             world.agenda().busy().forEach(ProbedLife::settle);
+            runLinked.run();
         } while (world.agenda().busy().stream().anyMatch(life -> life.thread.canRun()));
     }
 

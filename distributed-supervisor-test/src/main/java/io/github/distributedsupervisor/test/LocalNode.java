@@ -129,7 +129,7 @@ final class LocalNode implements LocalSending {
                     supervisor.get()::ref,
                     this::ended);
             current = new LocalDelivery(
-                    new LocalChildren(world, types, first.children()),
+                    new LocalChildren(world, types, first.children(), presence::runAll),
                     types,
                     first.messages().copy(),
                     new FailureReports(LogText.logger(LocalDelivery.class), world.time(), events));

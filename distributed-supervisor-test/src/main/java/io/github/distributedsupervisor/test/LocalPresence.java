@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.linked.LinkParts;
 import io.github.distributedsupervisor.internal.node.ChildNames;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.presence.OldNodes;
@@ -17,6 +18,7 @@ import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.support.EventDispatcher;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
 import io.github.distributedsupervisor.internal.support.Time;
+import io.github.distributedsupervisor.internal.turn.hosting.ChildThreads;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
 import io.github.distributedsupervisor.test.internal.probe.HandTime;
 import io.github.distributedsupervisor.test.internal.probe.TestThread;
@@ -36,13 +38,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The registrations and watches of a supervisor without a cluster. Like the beans that use them, it outlasts the tests. */
+/** The registrations, watches and linked children of a supervisor without a cluster. Like the beans that use them, it outlasts the tests. */
 final class LocalPresence implements Tracker.Cluster, Tracker.Children {
 
     private static final Duration NEVER = Duration.ofDays(36_500);
 
     final Presences presences;
     final Streams streams;
+    final LinkParts links;
     private final LocalNode node;
 
     /** Each task has its own, because one registered object may wait for another. */
@@ -91,6 +94,15 @@ final class LocalPresence implements Tracker.Cluster, Tracker.Children {
                         services, streams.invoker(), plan.settings().mailboxCapacity(), SharedSpace.ENDLESS),
                 new ChildNames(node.types(), type -> false),
                 this::execute);
+        this.links = new LinkParts(
+                tracker,
+                node.types(),
+                new ChildThreads(this::execute, task -> {}, false),
+                streams.invoker(),
+                SharedSpace.ENDLESS,
+                events,
+                plan.settings(),
+                this::runAll);
     }
 
     private void execute(Runnable task) {
@@ -99,7 +111,7 @@ final class LocalPresence implements Tracker.Cluster, Tracker.Children {
         Objects.requireNonNull(thread.get()).execute(task);
     }
 
-    /** Runs the registered objects and the listeners. A turn that only sends leaves them for later. */
+    /** Runs the registered objects, the linked children and the listeners. A turn that only sends leaves them for later. */
     void runAll() {
         node.threads.run(() -> {
             for (TestThread next = waiting.poll(); next != null; next = waiting.poll()) {

@@ -23,11 +23,13 @@ import io.github.distributedsupervisor.internal.bridge.WatchSource;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.delivery.MessageSender;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
+import io.github.distributedsupervisor.internal.node.EnsuredWorkers;
 import io.github.distributedsupervisor.internal.node.NodePlan;
 import io.github.distributedsupervisor.internal.placement.SameArguments;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import io.github.distributedsupervisor.internal.topics.NamedTopic;
+import io.github.distributedsupervisor.internal.turn.hosting.LinkedChildren;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
 import io.github.distributedsupervisor.test.internal.probe.CallingThreads;
@@ -46,7 +48,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The supervisor that an application gets in a test without a cluster. */
-final class LocalSupervisor implements DistributedSupervisor, WatchSource {
+final class LocalSupervisor implements DistributedSupervisor, WatchSource, LinkedChildren.Source {
 
     final LocalNode node;
 
@@ -62,7 +64,7 @@ final class LocalSupervisor implements DistributedSupervisor, WatchSource {
     @Override
     public ChildRef startChild(ChildSpec spec) {
         ChildRef ref = ref(nameOf(spec));
-        if (!startIfMissing(ref.name(), spec)) {
+        if (!startIfMissing(ref.name(), spec, UUID.randomUUID())) {
             throw new ChildAlreadyStartedException(ref);
         }
         return ref;
@@ -77,7 +79,7 @@ final class LocalSupervisor implements DistributedSupervisor, WatchSource {
         return spec.name().orElseGet(() -> UUID.randomUUID().toString());
     }
 
-    private boolean startIfMissing(String given, ChildSpec spec) {
+    boolean startIfMissing(String given, ChildSpec spec, UUID startId) {
         CurrentChild.requireNoTransaction(given, false);
         TenantScope scope = node.scope();
         String tenant = scope.current();
@@ -89,7 +91,7 @@ final class LocalSupervisor implements DistributedSupervisor, WatchSource {
             boolean missing = node.children().find(name).isEmpty();
             if (missing) {
                 node.children()
-                        .start(scope.startedBy(tenant, address, node.types().stored(spec, name)));
+                        .start(scope.startedBy(tenant, address, node.types().stored(spec, name)), startId);
             }
             return missing;
         });
@@ -121,7 +123,7 @@ final class LocalSupervisor implements DistributedSupervisor, WatchSource {
     @Override
     public ChildRef getOrStart(String name, ChildSpec spec) {
         ChildRef ref = ref(name);
-        startIfMissing(name, spec);
+        startIfMissing(name, spec, UUID.randomUUID());
         Optional<byte[]> present = operations()
                 .recordOf(node.scope().addressOfOperation(name).name())
                 .map(record -> record.spec().arguments());
@@ -163,6 +165,20 @@ final class LocalSupervisor implements DistributedSupervisor, WatchSource {
     }
 
     @Override
+    public ChildRef ensure(ChildSpec spec) {
+        return ref(ensured().ensure(spec));
+    }
+
+    @Override
+    public void ensureAll(String prefix, Supplier<? extends Collection<ChildSpec>> specs) {
+        ensured().ensureAll(prefix, specs);
+    }
+
+    private EnsuredWorkers ensured() {
+        return new EnsuredWorkers(new LocalWorkers(this), node.scope(), node.callers.thread());
+    }
+
+    @Override
     public boolean releaseFromQuarantine(String name) {
         return change(
                 operations().resolve(name),
@@ -170,7 +186,7 @@ final class LocalSupervisor implements DistributedSupervisor, WatchSource {
                 life -> life.resume(StartReason.RESTART));
     }
 
-    private boolean change(String name, Predicate<ProbedLife> condition, Consumer<ProbedLife> change) {
+    boolean change(String name, Predicate<ProbedLife> condition, Consumer<ProbedLife> change) {
         CurrentChild.requireNoTransaction(name, false);
         return node.threads.get(() -> {
             Optional<ProbedLife> found = node.children().find(name).filter(condition);
@@ -237,6 +253,11 @@ final class LocalSupervisor implements DistributedSupervisor, WatchSource {
     @Override
     public Flow.Publisher<Supplier<List<PresenceChange>>> changesOf(Wanted wanted) {
         return node.presence.presences.changesOf(wanted);
+    }
+
+    @Override
+    public LinkedChildren linkedChildrenOf(LinkedChildren.Parent parent) {
+        return node.presence.links.linkedChildrenOf(parent);
     }
 
     @Override

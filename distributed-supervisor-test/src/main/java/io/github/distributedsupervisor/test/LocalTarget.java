@@ -5,6 +5,8 @@ import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
 import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
+import io.github.distributedsupervisor.internal.calls.Messenger;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
@@ -126,6 +128,10 @@ record LocalTarget(
     public @Nullable Object call(Envelope.Kind kind, Object message, List<Class<?>> declared)
             throws ExecutionException {
         CurrentChild.requireNoTransaction(name, true);
+        List<String> waiting = CurrentChild.waiting();
+        if (waiting.stream().anyMatch(each -> LinkedNames.ancestorsOf(each).contains(name))) {
+            throw Messenger.cycleOf(waiting, name);
+        }
         if (node.threads.isInTurn()
                 && registeredFor(context()) != null
                 && CurrentChild.waiting().contains(name)) {

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.host.HostedChild;
+import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -287,7 +288,11 @@ final class ProbedLife implements RecordSaves, MemoryTransactions.RowLocks {
 
     void update(StoredSpec wanted) {
         wake();
-        if (record.phase() != Phase.RUNNING) {
+        if (record.phase() == Phase.QUARANTINED) {
+            setRecord(record.withSpec(SpecChanges.merge(record.spec(), wanted, time.epochMillis())));
+            return;
+        }
+        if (record.phase() != Phase.RUNNING && record.phase() != Phase.RESTARTING) {
             throw notRunning();
         }
         host.update(Objects.requireNonNull(host.find(name)), wanted, NODE.id(), reply -> {});

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.ApplicationThread;
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
@@ -215,9 +216,9 @@ public final class Messenger {
         String name = call.name();
         List<String> waiting = CurrentChild.waiting();
         if (!waiting.isEmpty()
-                && addressOf(name, merged(call.context(), contextFor(name))).isAmong(waiting)) {
-            throw new CallCycleException("child '" + name + "' would wait for itself: " + String.join(" -> ", waiting)
-                    + " -> " + name + "; use cast or callAsync for one of these calls");
+                && addressOf(name, merged(call.context(), contextFor(name)))
+                        .isAmong(LinkedNames.withAncestors(waiting))) {
+            throw cycleOf(waiting, name);
         }
         CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
         // decoding the answer runs user code, so it happens on this thread and not on the one that receives the answer
@@ -249,6 +250,19 @@ public final class Messenger {
             throw rethrowable(failure);
         }
         return answer.getNow(null);
+    }
+
+    /** The exception for a call to a child that waits for its caller, or may do so. */
+    public static CallCycleException cycleOf(List<String> waiting, String name) {
+        String chain = String.join(" -> ", waiting) + " -> " + name;
+        boolean isParent =
+                waiting.stream().anyMatch(each -> LinkedNames.ancestorsOf(each).contains(name));
+        return new CallCycleException(
+                isParent
+                        ? "a linked child must not wait for its parent, which waits for its start and its stop: "
+                                + chain + "; use a cast, or a method that returns a future"
+                        : "child '" + name + "' would wait for itself: " + chain
+                                + "; use cast or callAsync for one of these calls");
     }
 
     private static Exception rethrowable(@Nullable Throwable failure) {

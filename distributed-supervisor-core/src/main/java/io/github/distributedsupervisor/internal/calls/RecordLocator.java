@@ -43,6 +43,9 @@ record RecordLocator(NodeDirectory directory, RecordLookup records) {
             return Found.delayedByStore(stopped);
         }
         if (node == null || !there) {
+            if (record.spec().pin() != null && directory.view().lacksNodeOf(record.spec())) {
+                return Found.delayed(ClusterView.whyNoNodeFor(record.spec()));
+            }
             return isTypeKnown(record.spec().type()) ? Found.ON_ITS_WAY : Found.delayed(typeNowhere(record));
         }
         return Found.at(node);

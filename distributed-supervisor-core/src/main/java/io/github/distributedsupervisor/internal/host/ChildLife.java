@@ -173,6 +173,9 @@ final class ChildLife {
 
     private void startProcess(HostedChild child) {
         child.process().start(child.record().state(), child.record().spec().shutdown(), owner);
+        if (child.hasInterruptedStart()) { // the request has come before the process began
+            child.process().limitStart();
+        }
     }
 
     private RunningChild newProcess(HostedChild child) {
@@ -235,7 +238,13 @@ final class ChildLife {
             events.notRenewed(child, StopReason.CRASHED);
         }
         Reply.Failed answer = child.process().answerOfStart();
-        if (thrown instanceof ChildDeclinedException) {
+        if (child.hasInterruptedStart()) {
+            child.ends(time.millis());
+            backOff(
+                    child,
+                    new CrashRestarts.Decision(
+                            child.record().history(), CrashRestarts.Next.RESTART, 0, child.rollbacks));
+        } else if (thrown instanceof ChildDeclinedException) {
             LOG.info("child '{}' declined to start: {}", child.name, failure.message());
             remove(child, FailureText.withoutStack(failure), NodeReply.declined(failure.message()));
         } else if (answer != null && !CrashRestarts.hasMuchToLose(child.record())) {

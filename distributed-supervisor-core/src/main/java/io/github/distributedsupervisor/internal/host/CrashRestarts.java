@@ -133,7 +133,9 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
             long ranMillis,
             int nodes) {
         RestartIntensity intensity = record.spec().intensity();
-        RestartBackOff backOff = chosenBackOff != null ? chosenBackOff : RestartBackOff.DEFAULT;
+        RestartBackOff ofSpec = record.spec().notes().backOff();
+        RestartBackOff chosen = ofSpec != null ? ofSpec : chosenBackOff;
+        RestartBackOff backOff = chosen != null ? chosen : RestartBackOff.DEFAULT;
         boolean unreadable = FailedStarts.isUnreadable(failure);
         int failures = unreadable && !FailedStarts.isUnreadable(record.history().lastFailure())
                 ? 1 // its first round begins
@@ -148,7 +150,7 @@ record CrashRestarts(@Nullable RestartBackOff chosenBackOff, Time time) {
         }
         // a worker may work by itself, and so must not wait for a message
         boolean maySleep = endless && isEntity && record.spec().passivateMillis() > 0;
-        if (endless && isEntity && chosenBackOff == null) {
+        if (endless && isEntity && chosen == null) {
             delay = Math.min(delay, LONGEST_ENTITY_DELAY_MILLIS);
         }
         if (unreadable) {

@@ -122,6 +122,9 @@ public final class HostedChild {
     /** What follows from its own end, if it ended while it was being stopped. Run when that stop is given up. */
     private @Nullable Runnable missedEnd;
 
+    /** The process whose start a request has cut short. */
+    private @Nullable RunningChild interruptedStart;
+
     private boolean toldLostState;
     /** Whether it ignored its interruption when it was stopped. */
     private volatile boolean abandoned;
@@ -158,6 +161,7 @@ public final class HostedChild {
 
     private void runAs(RunningChild next) {
         process = next;
+        interruptedStart = null;
         writer.serve(next);
     }
 
@@ -294,6 +298,22 @@ public final class HostedChild {
 
     public boolean settled() {
         return stage == Stage.RUNNING || stage == Stage.BACKING_OFF;
+    }
+
+    public boolean isStarting() {
+        return is(Stage.STARTING);
+    }
+
+    /** Gives a running {@code onStart} only the time of a stop. If it then fails, the child stays, and that is no crash. */
+    public void interruptStart() {
+        if (isStarting()) {
+            interruptedStart = process;
+            process.limitStart();
+        }
+    }
+
+    boolean hasInterruptedStart() {
+        return interruptedStart == process;
     }
 
     LocalChild snapshot() {

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.node;
 
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.presence.Presences;
@@ -17,6 +18,9 @@ public record ChildNames(ChildTypes types, Predicate<String> runsElsewhere) impl
     @Override
     public @Nullable String whyOfChildren(String name) {
         String type = MessageTable.typeOf(name);
+        if (LinkedNames.isLinked(name)) {
+            return "such names belong to linked children";
+        }
         if (types.declares(name)) {
             return "the application declares a child with that name";
         }

@@ -89,6 +89,19 @@ final class ChildPages {
                 List.copyOf(unreachable));
     }
 
+    /** The stored names on all pages. */
+    List<String> allNames() {
+        NameSearch search = NameSearch.of(
+                query, view, literal -> !find(literal, "", 1).first.isEmpty());
+        Names page = find(search, "", ChildQuery.LARGEST_LIMIT);
+        List<String> names = new ArrayList<>(page.first);
+        while (page.more) {
+            page = find(search, page.first.last(), ChildQuery.LARGEST_LIMIT);
+            names.addAll(page.first);
+        }
+        return names;
+    }
+
     private Names find(NameSearch search, String after, int limit) {
         return Names.merged(
                 search.candidates().stream()

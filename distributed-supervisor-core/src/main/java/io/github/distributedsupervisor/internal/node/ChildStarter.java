@@ -9,13 +9,17 @@ import io.github.distributedsupervisor.exception.ChildDeclinedException;
 import io.github.distributedsupervisor.exception.ChildStartException;
 import io.github.distributedsupervisor.exception.DifferentArgumentsException;
 import io.github.distributedsupervisor.exception.MailboxFullException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
+import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
+import io.github.distributedsupervisor.internal.placement.Coordinator;
 import io.github.distributedsupervisor.internal.placement.SameArguments;
 import io.github.distributedsupervisor.internal.presence.Presences;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.RecordLookup;
+import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.SharedSpace;
@@ -87,14 +91,33 @@ final class ChildStarter {
     }
 
     /** The name under which a child starts, and for whom. */
-    private record Place(@Nullable String tenant, TenantScope.Address address, String name) {}
+    private record Place(@Nullable String tenant, TenantScope.Address address, String name, boolean ensured) {
+
+        UUID newStartId() {
+            return ensured ? StartIds.ensured(UUID.randomUUID()) : UUID.randomUUID();
+        }
+    }
 
     /** Runs user code on the thread of the caller, and may block during an upgrade. */
     private Place placeOf(ChildSpec spec) {
         String tenant = scope.current();
         TenantScope.Address address = scope.addressOf(spec.name().orElseThrow(), tenant);
         scope.requireStart(tenant, address, spec.type());
-        return new Place(tenant, address, storedNames.apply(address));
+        return new Place(tenant, address, storedNames.apply(address), false);
+    }
+
+    /** Creates a child that stays if its start fails. Completes with false if the name is taken. */
+    CompletableFuture<Boolean> create(ChildSpec spec) {
+        Place usual = placeOf(spec);
+        return ask(spec, new Place(usual.tenant(), usual.address(), usual.name(), true), coordinators::send)
+                .thenApplyAsync(
+                        reply -> {
+                            if (reply.status() == NodeReply.Status.FAILED) {
+                                requireStarted(spec, reply);
+                            }
+                            return reply.status() != NodeReply.Status.TAKEN;
+                        },
+                        Runnable::run);
     }
 
     /** Starts a child unless it exists. Pass the result to {@link #accept}. */
@@ -211,6 +234,9 @@ final class ChildStarter {
             ChildSpec spec, Place place, CoordinatorClient.Sender<ChildRequest.Start> remote) {
         String name = spec.name().orElseThrow();
         StoredSpec stored = scope.startedBy(place.tenant(), place.address(), types.stored(spec, place.name()));
+        if (stored.pin() != null && coordinators.view().endsWithoutNode(stored)) {
+            return CompletableFuture.completedFuture(Coordinator.refusalWithoutNode(stored, Time.SYSTEM.epochMillis()));
+        }
         int size = stored.arguments().length;
         if (!starting.reserve(size)) {
             throw new MailboxFullException(
@@ -220,7 +246,7 @@ final class ChildStarter {
                             + "'; slow down, or raise distributed-supervisor.mailbox.max-memory");
         }
         CompletableFuture<NodeReply> asked = coordinators
-                .ask(new ChildRequest.Start(stored, UUID.randomUUID(), coordinators.asker()), timeout, remote)
+                .ask(new ChildRequest.Start(stored, place.newStartId(), coordinators.asker()), timeout, remote)
                 .whenCompleteAsync((reply, failure) -> starting.release(size), Runnable::run);
         return place.name().equals(place.address().name())
                 ? asked
@@ -233,7 +259,7 @@ final class ChildStarter {
         String name = failure != null && records.isOutage(failure) ? storedNames.apply(place.address()) : place.name();
         return name.equals(place.name())
                 ? CompletableFuture.completedFuture(reply)
-                : ask(spec, new Place(place.tenant(), place.address(), name), coordinators::send);
+                : ask(spec, new Place(place.tenant(), place.address(), name, place.ensured()), coordinators::send);
     }
 
     private void requireStarted(ChildSpec spec, NodeReply reply) {
@@ -247,10 +273,16 @@ final class ChildStarter {
         }
     }
 
-    private static ChildStartException failureOf(ChildSpec spec, String name, NodeReply reply) {
+    private static SupervisorException failureOf(ChildSpec spec, String name, NodeReply reply) {
         ChildFailure failure = reply.failure();
         if (failure != null && failure.type().equals(ChildRecord.UNREADABLE)) {
             return new ChildStartException("child '" + name + "' was not started: " + failure.message(), failure);
+        }
+        // only a refusal has no incarnation; an onStart can throw the same exception
+        if (failure != null
+                && failure.incarnation() == 0
+                && failure.type().equals(NodeUnavailableException.class.getName())) {
+            return new NodeUnavailableException("child '" + name + "' was not started: " + failure.message());
         }
         String rest = reply.inQuarantine() ? " and is in quarantine: " : ", and nothing remains of it: ";
         String message = "child '" + name + "' did not start" + rest;

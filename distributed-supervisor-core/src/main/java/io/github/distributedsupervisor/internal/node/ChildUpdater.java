@@ -3,9 +3,13 @@ package io.github.distributedsupervisor.internal.node;
 import io.github.distributedsupervisor.ChildFailure;
 import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
 import io.github.distributedsupervisor.internal.placement.DeclarationPolls;
 import io.github.distributedsupervisor.internal.placement.DeclarationWatch;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.DeclarationRules;
 import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -36,15 +40,9 @@ record ChildUpdater(DefaultSupervisor.Parts parts) {
             }
             StoredSpec wanted = rules.likened(spec, seen.spec());
             boolean restarts = SpecChanges.needsStop(seen.spec(), wanted);
-            refuseIfPointless(wanted, rules, restarts);
-            NodeReply reply = DefaultSupervisor.join(
-                    parts.coordinators().ask(ChildRequest.Update.of(seen, wanted), left(spec, deadline)));
-            if (reply.status() == NodeReply.Status.DECLINED) {
-                throw new UnknownChildTypeException(
-                        spec.type(), "child '" + spec.name() + "' stays as it is: " + reply.text());
-            }
+            NodeReply reply = DefaultSupervisor.join(ask(seen, wanted, rules, left(spec, deadline)));
             if (reply.status() != NodeReply.Status.TAKEN) { // otherwise its spec has changed since it was read
-                boolean done = DefaultSupervisor.isDone(spec.name(), reply);
+                boolean done = isApplied(spec, reply);
                 if (done && (restarts || seen.spec().notes().suspended())) {
                     awaitStart(spec, reply.number(), deadline);
                 }
@@ -53,7 +51,28 @@ record ChildUpdater(DefaultSupervisor.Parts parts) {
         }
     }
 
-    private DeclarationRules askNodes() {
+    /** Asks for the update of the record that was seen. */
+    CompletableFuture<NodeReply> ask(ChildRecord seen, StoredSpec wanted, DeclarationRules rules, Duration timeout) {
+        refuseIfPointless(wanted, rules, SpecChanges.needsStop(seen.spec(), wanted));
+        if (parts.directory().view().endsWithoutNode(wanted)) {
+            throw new NodeUnavailableException(
+                    "child '" + wanted.name() + "' stays as it is: " + ClusterView.whyNoNodeFor(wanted));
+        }
+        return parts.coordinators().ask(ChildRequest.Update.of(seen, wanted), timeout);
+    }
+
+    /** False when the record has changed or is gone. Any thread. */
+    boolean isApplied(StoredSpec spec, NodeReply reply) {
+        if (reply.status() != NodeReply.Status.DECLINED) {
+            return DefaultSupervisor.isDone(spec.name(), reply);
+        }
+        String message = "child '" + spec.name() + "' stays as it is: " + reply.text();
+        throw parts.directory().view().nodesFor(spec.type()).isEmpty()
+                ? new UnknownChildTypeException(spec.type(), message)
+                : new ChildUnavailableException(message); // the database is away
+    }
+
+    DeclarationRules askNodes() {
         DeclarationWatch watch = parts.declarations();
         DeclarationPolls.Result poll =
                 DefaultSupervisor.join(parts.coordinators().untilClosed(watch.polls.poll()));
@@ -61,7 +80,7 @@ record ChildUpdater(DefaultSupervisor.Parts parts) {
     }
 
     private static void refuseIfPointless(StoredSpec wanted, DeclarationRules rules, boolean restarts) {
-        if (restarts && CurrentChild.waiting().contains(wanted.name())) {
+        if (restarts && LinkedNames.withAncestors(CurrentChild.waiting()).contains(wanted.name())) {
             throw new CallCycleException(
                     "child '" + wanted.name()
                             + "' cannot restart before this call returns, which waits for its restart. Update it from another thread");

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The supervisor of a process that hosts nothing. Its first call assembles the parts of a node on a lite member. Those parts
@@ -219,6 +220,16 @@ final class ClientSupervisor implements DistributedSupervisor {
     @Override
     public ChildRef update(ChildSpec spec) {
         return own(joined().update(spec));
+    }
+
+    @Override
+    public ChildRef ensure(ChildSpec spec) {
+        return own(joined().ensure(spec));
+    }
+
+    @Override
+    public void ensureAll(String prefix, Supplier<? extends Collection<ChildSpec>> specs) {
+        joined().ensureAll(prefix, specs);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.calls.TimeoutCauses;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.placement.decisions.Asker;
+import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.support.BackOff;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
@@ -83,6 +84,10 @@ public final class CoordinatorClient {
             future.completeExceptionally(closedFailure());
         }
         return future;
+    }
+
+    ClusterView view() {
+        return directory.view();
     }
 
     Asker asker() {

@@ -19,7 +19,9 @@ import io.github.distributedsupervisor.exception.ChildNotFoundException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.SupervisorException;
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
 import io.github.distributedsupervisor.internal.bridge.Pausable;
+import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
 import io.github.distributedsupervisor.internal.bridge.WarmUp;
 import io.github.distributedsupervisor.internal.bridge.WatchSource;
 import io.github.distributedsupervisor.internal.calls.Channels;
@@ -55,6 +57,7 @@ import io.github.distributedsupervisor.internal.topics.NamedTopic;
 import io.github.distributedsupervisor.internal.topics.Topics;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
+import io.github.distributedsupervisor.internal.turn.hosting.LinkedChildren;
 import io.github.distributedsupervisor.operations.AuditReport;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.operations.SupervisorStatistics;
@@ -79,7 +82,8 @@ import org.jspecify.annotations.Nullable;
  * Implements the public API: checks arguments, delegates to the other classes, and converts their replies into results
  * and exceptions.
  */
-public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, Pausable, WatchSource {
+public final class DefaultSupervisor
+        implements DistributedSupervisor, WarmUp, Pausable, WatchSource, LinkedChildren.Source {
 
     private final String name;
     final Parts parts;
@@ -89,6 +93,7 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
     private final ChildDescriptions descriptions;
     private final RecordReads reads;
     private final DefaultOperations operations;
+    private final ThreadTransaction transaction = ThreadTransaction.load();
     /** The thread that created this supervisor, until {@link #join}. This node takes no children while it waits. */
     private volatile @Nullable Thread creator = Thread.currentThread();
 
@@ -107,6 +112,7 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
             Supplier<Set<String>> storedNames,
             Messenger messenger,
             Presences presences,
+            LinkedChildren.Source links,
             Topics topics,
             Channels channels,
             MessageSender.@Nullable Parts messages,
@@ -281,6 +287,22 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
     }
 
     @Override
+    public ChildRef ensure(ChildSpec spec) {
+        return ref(ensured().ensure(spec));
+    }
+
+    @Override
+    public void ensureAll(String prefix, Supplier<? extends Collection<ChildSpec>> specs) {
+        ensured().ensureAll(prefix, specs);
+    }
+
+    private EnsuredWorkers ensured() {
+        coordinators.requireOpen();
+        requireNodes();
+        return new EnsuredWorkers(new WorkerRecords(parts, starter, descriptions), parts.scope(), transaction);
+    }
+
+    @Override
     public boolean releaseFromQuarantine(String written) {
         String child = reads.resolve(written);
         UUID seen = reads.record(child, settings.startTimeout())
@@ -313,11 +335,7 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
      * repeated when its reply is lost, and another child may have the name by then.
      */
     private boolean terminate(String child, long incarnation) {
-        if (CurrentChild.waiting().contains(child)) {
-            throw new CallCycleException(
-                    "child '" + child + "' cannot end before this call returns, which waits for its"
-                            + " end. A child ends itself for good with context.terminate(), or only stops with context.stop()");
-        }
+        requireNotWaiting(child);
         long deadline = Time.SYSTEM.millis() + settings.startTimeout().toMillis();
         NodeReply reply;
         do {
@@ -327,6 +345,14 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
             reply = join(coordinators.ask(ChildRequest.Terminate.of(child, seen, incarnation), until(deadline)));
         } while (reply.status() == NodeReply.Status.TAKEN); // the child was started after its record was read
         return isDone(child, reply);
+    }
+
+    static void requireNotWaiting(String child) {
+        if (LinkedNames.withAncestors(CurrentChild.waiting()).contains(child)) {
+            throw new CallCycleException(
+                    "child '" + child + "' cannot end before this call returns, which waits for its"
+                            + " end. A child ends itself for good with context.terminate(), or only stops with context.stop()");
+        }
     }
 
     private static Duration until(long deadline) {
@@ -394,6 +420,11 @@ public final class DefaultSupervisor implements DistributedSupervisor, WarmUp, P
     @Override
     public Flow.Publisher<Supplier<List<PresenceChange>>> changesOf(Wanted wanted) {
         return parts.presences().changesOf(wanted);
+    }
+
+    @Override
+    public LinkedChildren linkedChildrenOf(LinkedChildren.Parent parent) {
+        return parts.links().linkedChildrenOf(parent);
     }
 
     @Override

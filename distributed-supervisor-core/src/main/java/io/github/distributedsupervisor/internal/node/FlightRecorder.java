@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorListener;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.support.Settings;
@@ -216,8 +217,14 @@ public final class FlightRecorder implements SupervisorListener {
 
     private void tell(
             ChildId id, Kind kind, @Nullable String from, @Nullable Duration downtime, @Nullable String failure) {
+        boolean linked = LinkedNames.isLinked(id.name());
+        if (linked && kind != Kind.CRASHED) {
+            return; // it comes and goes with its parent
+        }
         byte[] event = toBytes(id, kind, from, downtime, failure, null);
-        groupOf(id.name()).add(event);
+        if (!linked) { // the purge of its parent would not reach that ring
+            groupOf(id.name()).add(event);
+        }
         latest.add(event);
         writeSoon();
     }

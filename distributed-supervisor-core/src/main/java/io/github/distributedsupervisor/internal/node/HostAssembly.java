@@ -86,13 +86,17 @@ record HostAssembly(
         return new HostAssembly(host, streams, calls, observing, space, ofListeners, usual.withPermit(() -> true));
     }
 
+    static ChildThreads sharedThreads(ThreadPools threads, ChildWatch watch) {
+        return new ChildThreads(watch.hold(threads.children()), watch.hold(threads.reserve()), false);
+    }
+
     private static BiFunction<ChildRecord, Mailbox, RunningChild> processes(
             Function<ChildRecord, ProcessServices> services,
             Invoker invoker,
             ChildTypes types,
             ThreadPools threads,
             ChildWatch watch) {
-        ChildThreads shared = new ChildThreads(watch.hold(threads.children()), watch.hold(threads.reserve()), false);
+        ChildThreads shared = sharedThreads(threads, watch);
         ChildThreads urgent = new ChildThreads(watch.hold(threads.urgentChildren()), task -> {}, true);
         return (record, mailbox) -> {
             InstanceMaker maker = watch.watch(record.name(), record.incarnation(), types.makerOf(record.spec()));

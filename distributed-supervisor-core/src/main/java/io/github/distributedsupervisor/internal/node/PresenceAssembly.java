@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.calls.ClusterStreams;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.linked.LinkParts;
 import io.github.distributedsupervisor.internal.presence.Presences;
 import io.github.distributedsupervisor.internal.presence.Tracker;
 import io.github.distributedsupervisor.internal.presence.WorkerEvents;
@@ -16,8 +17,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The parts for registrations and watches. */
-record PresenceAssembly(Presences presences, PresenceLinks links) {
+/** The parts for registrations, watches and linked children. */
+record PresenceAssembly(Presences presences, PresenceLinks links, LinkParts linkedChildren) {
 
     static PresenceAssembly of(Foundation base, ClusterAssembly cluster, HostAssembly children) {
         NodePlan plan = base.plan();
@@ -43,7 +44,16 @@ record PresenceAssembly(Presences presences, PresenceLinks links) {
                 new ChildNames(
                         base.types(), type -> directory.others().stream().anyMatch(other -> other.hasType(type))),
                 ClusterStreams.threads(plan.name(), plan.classLoader()));
-        return new PresenceAssembly(presences, links);
+        LinkParts linked = new LinkParts(
+                tracker,
+                base.types(),
+                HostAssembly.sharedThreads(base.threads(), base.watch()),
+                children.streams().invoker(),
+                children.host().mailboxSpace(),
+                cluster.events(),
+                plan.settings(),
+                () -> {});
+        return new PresenceAssembly(presences, links, linked);
     }
 
     /** Waits for the registrations of the other nodes, so that the first call finds them. */

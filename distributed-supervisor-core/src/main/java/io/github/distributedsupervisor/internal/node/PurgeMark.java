@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.node;
 
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +13,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides the events of a purged child in a ring, also those that a node writes later. Earlier releases skip it, like an event of
+ * Hides the events of a purged child and of its linked children in a ring, also those that a node writes later. Earlier releases skip it, like an event of
  * an unknown kind.
  *
  * @param child the hash of its name
@@ -63,7 +64,8 @@ record PurgeMark(UUID child, long incarnation) {
             String child = event.child();
             return child != null
                     && !highest.isEmpty()
-                    && event.incarnation() <= highest.getOrDefault(hashOf(child), -1L);
+                    && LinkedNames.recordsOf(child).stream()
+                            .anyMatch(name -> event.incarnation() <= highest.getOrDefault(hashOf(name), -1L));
         };
     }
 
@@ -85,7 +87,8 @@ record PurgeMark(UUID child, long incarnation) {
         for (HistoryEvent event : events) {
             String child = event.child();
             if (child != null) {
-                lowest.merge(hashOf(child), event.incarnation(), Math::min);
+                LinkedNames.recordsOf(child)
+                        .forEach(name -> lowest.merge(hashOf(name), event.incarnation(), Math::min));
             }
         }
         return marks.stream()

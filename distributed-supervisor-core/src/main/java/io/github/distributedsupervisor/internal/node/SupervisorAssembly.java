@@ -107,6 +107,7 @@ public final class SupervisorAssembly {
                                 database == null ? Set::of : database::names,
                                 senders.messenger(),
                                 presence.presences(),
+                                presence.linkedChildren(),
                                 senders.topics(),
                                 base.channels().get(),
                                 senders.messages(),

@@ -1,9 +1,9 @@
 package io.github.distributedsupervisor.internal.placement;
 
 import io.github.distributedsupervisor.ChildFailure;
-import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
@@ -11,9 +11,11 @@ import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.placement.decisions.Asker;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
+import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -204,6 +206,11 @@ public final class Coordinator {
             replyTo.accept(unable);
             return;
         }
+        // the asker has seen the node. It may be that node itself, whose announcement is still on its way
+        if (view.endsWithoutNode(spec) && view.stateOf(asker.node()) != NodeState.ABSENT) {
+            replyTo.accept(refusalWithoutNode(spec, time.epochMillis()));
+            return;
+        }
 
         Condition condition = claims.clearance(null);
         if (condition == null || view.awaitsBuildOf(asker) || (node == null && !waitsForItsNode(spec))) {
@@ -211,7 +218,9 @@ public final class Coordinator {
             return;
         }
         long now = time.epochMillis();
-        String firstHost = node == null ? null : context.claims().firstHost(node);
+        // an ensured child is claimed like one that has run before
+        boolean ensured = StartIds.isEnsured(id);
+        String firstHost = node == null || ensured ? null : context.claims().firstHost(node);
         long lowest = context.takeovers().lowestIncarnation(now);
         ChildRecord created = firstNodes.withReason(
                 ChildRecord.create(RunPlanner.begin(spec, now), previous, firstHost, id, lowest, now),
@@ -243,6 +252,10 @@ public final class Coordinator {
                 start(spec, id, asker, replyTo);
             } else if (node == null) {
                 replyTo.accept(NodeReply.ok(created.incarnation()));
+            } else if (ensured) {
+                directory.placed(node);
+                replyTo.accept(NodeReply.ok(created.incarnation()));
+                claims.claimAt(node, written, StartReason.FIRST, reply -> {});
             } else if (firstHost == null) {
                 directory.placed(node);
                 claims.claimAt(node, written, StartReason.FIRST, reply -> replyTo.accept(reply.retryIfNone()));
@@ -282,13 +295,15 @@ public final class Coordinator {
         return NodeReply.failed(FailureText.failureOf(why, 0, time.epochMillis()));
     }
 
+    /** The answer to the start of a child that {@linkplain ClusterView#endsWithoutNode would wait in vain}. */
+    public static NodeReply refusalWithoutNode(StoredSpec spec, long epochMillis) {
+        Throwable why = new NodeUnavailableException(ClusterView.whyNoNodeFor(spec));
+        return NodeReply.failed(FailureText.failureOf(why, 0, epochMillis));
+    }
+
     private boolean waitsForItsNode(StoredSpec spec) {
-        NodePin pin = spec.pin();
         ClusterView view = directory.view();
-        return pin != null
-                && pin.required()
-                && view.placementOf(spec) == null
-                && !view.readyNodes().isEmpty();
+        return view.lacksNodeOf(spec) && !view.endsWithoutNode(spec);
     }
 
     private void begin(ChildRecord record, Consumer<NodeReply> replyTo) {

@@ -80,7 +80,7 @@ public record OperatorRequests(
         } else if (child.leaving()) {
             replyTo.accept(NodeReply.RETRY);
         } else if (!child.settled()) {
-            child.whenSettled(() -> handle(request, replyTo));
+            whileUnsettled(request, child, replyTo);
         } else if (request instanceof ChildRequest.Restart restart) {
             restart(restart, child, replyTo);
         } else if (request instanceof ChildRequest.Move move) {
@@ -94,6 +94,31 @@ public record OperatorRequests(
         }
     }
 
+    /** A start that hangs must not keep out the request that would cure it, nor one that leaves its instance alone. */
+    private void whileUnsettled(ChildRequest.Forwarded request, HostedChild child, Consumer<NodeReply> replyTo) {
+        ChildRecord record = child.record();
+        if (child.isStarting() && request instanceof ChildRequest.Move move) {
+            move(move, child, replyTo);
+        } else if (child.isStarting()
+                && request instanceof ChildRequest.Update update
+                && (refusalOf(update, record) != null || !SpecChanges.needsStop(record.spec(), update.spec()))) {
+            update(update, child, replyTo);
+        } else {
+            if (request instanceof ChildRequest.Update
+                    || (request instanceof ChildRequest.Restart restart
+                            && restart.incarnation() == record.incarnation())) {
+                child.interruptStart();
+            }
+            child.whenSettled(() -> handle(request, replyTo));
+        }
+    }
+
+    /** No coordinator moves a child during its start. */
+    private void moveFromStart(HostedChild child, @Nullable String target, Consumer<NodeReply> replyTo) {
+        child.interruptStart();
+        host.stops().release(child.name, 0, target, true, replyTo);
+    }
+
     private void update(ChildRequest.Update request, HostedChild child, Consumer<NodeReply> replyTo) {
         NodeReply refusal = refusalOf(request, child.record());
         if (refusal != null) {
@@ -105,7 +130,15 @@ public record OperatorRequests(
         boolean stays = !next.notes().suspended()
                 && next.pin() == null
                 && view.nodesFor(next.type()).contains(view.self());
-        host.update(child, request.spec(), stays ? view.self() : view.placementOf(next, view.asker()), replyTo);
+        String target = stays ? view.self() : view.placementOf(next, view.asker());
+        boolean moves = !view.self().equals(target)
+                && !Objects.equals(next.pin(), child.record().spec().pin());
+        host.update(child, request.spec(), target, reply -> {
+            replyTo.accept(reply);
+            if (moves && reply.isOk() && child.isStarting()) {
+                moveFromStart(child, target, moved -> {});
+            }
+        });
     }
 
     private void updateUnhosted(ChildRequest.Update request, ChildRecord record, Consumer<NodeReply> replyTo) {
@@ -179,6 +212,8 @@ public record OperatorRequests(
         pin(child, pin, replyTo, () -> {
             if (target.equals(directory.self())) {
                 replyTo.accept(child.ifStillOwn(ok(child)));
+            } else if (child.isStarting()) {
+                moveFromStart(child, target, replyTo);
             } else {
                 host.stops().release(child.name, 0, target, false, replyTo);
             }

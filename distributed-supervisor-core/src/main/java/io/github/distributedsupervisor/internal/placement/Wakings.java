@@ -63,7 +63,7 @@ record Wakings(
                         replyTo);
             } else if (record != null && record.phase() == Phase.PASSIVE) {
                 resume(record, asker, reply -> {
-                    if (reply.isOk()) {
+                    if (reply.isOk() && !context.directory().view().lacksNodeOf(record.spec())) {
                         assignments.await(name, replyTo);
                     } else {
                         replyTo.accept(reply);

@@ -1,35 +1,26 @@
 package io.github.distributedsupervisor.internal.presence;
 
-import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
-import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
-import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
-import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildThreads;
-import io.github.distributedsupervisor.internal.turn.hosting.Confirmation;
-import io.github.distributedsupervisor.internal.turn.hosting.HeldRecord;
-import io.github.distributedsupervisor.internal.turn.hosting.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
-import io.github.distributedsupervisor.internal.turn.hosting.Reception;
+import io.github.distributedsupervisor.internal.turn.hosting.RecordlessOwner;
 import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
 import io.github.distributedsupervisor.internal.turn.mailbox.Delivery;
 import io.github.distributedsupervisor.internal.turn.mailbox.Mailbox;
 import io.github.distributedsupervisor.internal.turn.mailbox.MailboxAlarm;
 import io.github.distributedsupervisor.internal.turn.process.ChildProcess;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Runs the calls of one registered object, with the mailbox and the process of a child. It has no record, and needs no lease. */
-final class ObjectProcess implements ProcessOwner {
+final class ObjectProcess extends RecordlessOwner {
 
     private static final Logger LOG = LogText.logger(ObjectProcess.class);
     private static final Shutdown SHUTDOWN = Shutdown.timeout(Shutdown.DEFAULT_TIMEOUT);
@@ -106,54 +97,5 @@ final class ObjectProcess implements ProcessOwner {
     }
 
     @Override
-    public void busy(RunningChild busy) {}
-
-    @Override
     public void abandoned(RunningChild abandoned) {}
-
-    @Override
-    public Map<String, Long> reminders(RunningChild of) {
-        return Map.of();
-    }
-
-    @Override
-    public @Nullable String outage() {
-        return null;
-    }
-
-    // ---- it has nothing to save
-
-    @Override
-    public CompletableFuture<ChildContext.Checkpoint> save(
-            RunningChild of, ChildChange change, Confirmation confirmation) {
-        return CompletableFuture.failedFuture(noRecord());
-    }
-
-    @Override
-    public CompletableFuture<HeldRecord> hold(RunningChild of) {
-        return CompletableFuture.failedFuture(noRecord());
-    }
-
-    @Override
-    public Transactions transactions() {
-        throw noRecord();
-    }
-
-    @Override
-    public Reception receptionOf(String child, MessagePolicies policies) {
-        throw noRecord();
-    }
-
-    @Override
-    public void stateNotCaptured(RunningChild of, String why) {}
-
-    @Override
-    public void stateUnreadable(RunningChild of, String why) {}
-
-    @Override
-    public void setBack(RunningChild of, String why) {}
-
-    private IllegalStateException noRecord() {
-        return new IllegalStateException("the registered object '" + name + "' has no record");
-    }
 }

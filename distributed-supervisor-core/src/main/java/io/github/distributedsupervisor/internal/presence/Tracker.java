@@ -96,6 +96,11 @@ public final class Tracker {
 
         /** A node has left, and sends no more messages. */
         void forget(String sender);
+
+        /** False for a linked child, which its parent needs until that has left the node. */
+        default boolean endsWithApplication() {
+            return true;
+        }
     }
 
     /** The dependencies of a tracker. The thread runs one task at a time, in order. */
@@ -210,7 +215,7 @@ public final class Tracker {
 
     private void add(String name, Claim claim, boolean checked) {
         Holder holder = Objects.requireNonNull(claim.holder());
-        if (closed) {
+        if (closed && holder.endsWithApplication()) {
             holder.ended(Reason.NODE_STOPPED);
         } else if (table.claimsOf(name).stream().anyMatch(other -> other.isNewerThan(claim))) {
             replaced.incrementAndGet();
@@ -226,10 +231,15 @@ public final class Tracker {
 
     /** Ends a registration, unless a newer one has its name. */
     public void unregister(String name, Holder holder) {
+        unregister(name, holder, Reason.CLOSED);
+    }
+
+    /** The same, with another reason for the watchers. */
+    public void unregister(String name, Holder holder, Reason reason) {
         execute(() -> {
             Claim claim = own.get(name);
             if (claim != null && holder.equals(claim.holder())) {
-                set(name, null, Reason.CLOSED);
+                set(name, null, reason);
             }
         });
     }
@@ -276,7 +286,10 @@ public final class Tracker {
         execute(() -> {
             closed = true;
             List<String> names = own.keySet().stream()
-                    .filter(name -> Objects.requireNonNull(own.get(name)).isRegistration())
+                    .filter(name -> {
+                        Holder holder = Objects.requireNonNull(own.get(name)).holder();
+                        return holder != null && holder.endsWithApplication();
+                    })
                     .toList();
             names.forEach(name -> set(name, null, Reason.NODE_STOPPED));
             if (isInUse()) {

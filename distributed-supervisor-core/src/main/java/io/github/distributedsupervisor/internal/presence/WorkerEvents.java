@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.PresenceChange.Reason;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.SupervisorListener;
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
 import io.github.distributedsupervisor.internal.bridge.TypeKind;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.spi.ChildFactory;
@@ -33,19 +34,24 @@ public record WorkerEvents(Tracker tracker, Set<String> workerTypes) implements 
 
     @Override
     public void childStarted(ChildId id, String type, StartReason reason) {
-        if (workerTypes.contains(type)) {
+        if (isWorker(id, type)) {
             tracker.workerStarted(id.name(), type);
         }
     }
 
     @Override
     public void childStopped(ChildId id, String type, StopReason reason, @Nullable Throwable failure) {
-        if (workerTypes.contains(type)) {
+        if (isWorker(id, type)) {
             tracker.workerStopped(id.name(), reasonOf(reason));
         }
     }
 
-    private static Reason reasonOf(StopReason reason) {
+    /** A linked child has a registration instead. */
+    private boolean isWorker(ChildId id, String type) {
+        return workerTypes.contains(type) && !LinkedNames.isLinked(id.name());
+    }
+
+    public static Reason reasonOf(StopReason reason) {
         return switch (reason) {
             case TERMINATED -> Reason.TERMINATED;
             case HANDOFF, SUPERSEDED -> Reason.MOVED;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     that has wished for it; with a host, null or its promise
  * @param incarnation the number of the newest instance. It only grows, so that writes of older instances can be refused
  * @param startId the id of the request that created the child
- * @param established whether the child has ever run. If it has not, a failed start removes it
+ * @param established whether the child has ever run, or was {@linkplain StartIds#ensured ensured}. If not, a failed start removes it
  * @param state the state of the child that was saved last, and its {@linkplain ReceiptFrame receipts}; null without both
  * @param history its restarts, failures and last move
  * @param changedAt when it entered this phase on this host, in epoch millis. For a sleeping child that expires, since
@@ -221,7 +221,7 @@ public record ChildRecord(
                 null,
                 nextIncarnation(previous == null ? 0 : previous.incarnation, lowest),
                 startId,
-                false,
+                StartIds.isEnsured(startId),
                 previous == null ? null : previous.receipts(now),
                 RestartHistory.NONE,
                 now,

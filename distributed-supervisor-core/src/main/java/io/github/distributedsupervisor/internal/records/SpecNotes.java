@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.records;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.NodePin;
+import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.RestartIntensity;
 import io.github.distributedsupervisor.Shutdown;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param suspended whether the child must not start, because its declaration was removed
  * @param expireMillis how long the child must be idle before it is removed; 0 for never
  * @param owner the tenant that an entity belongs to, as {@code OwnerNote} writes it; null for none
+ * @param backOff null unless the spec has its own
  */
 public record SpecNotes(
         Origin origin,
@@ -35,9 +37,10 @@ public record SpecNotes(
         boolean chosenIntensity,
         boolean suspended,
         long expireMillis,
-        @Nullable String owner) {
+        @Nullable String owner,
+        @Nullable RestartBackOff backOff) {
 
-    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false, false, 0, null);
+    public static final SpecNotes NONE = new SpecNotes(Origin.UNKNOWN, null, false, false, false, 0, null, null);
 
     private static final String MARK = ";";
     private static final String CHOSEN_SHUTDOWN = ";shutdown";
@@ -47,6 +50,7 @@ public record SpecNotes(
     private static final String REQUIRED = ";required=";
     private static final String EXPIRES = ";expires=";
     private static final String OWNER = ";tenant=";
+    private static final String BACK_OFF = ";backoff=";
 
     /** Stored by name. */
     public enum Origin {
@@ -74,7 +78,8 @@ public record SpecNotes(
                         RestartIntensity.DEFAULT.equals(intensity),
                         false,
                         spec.expireAfter().map(Duration::toMillis).orElse(0L),
-                        null));
+                        null,
+                        spec.backOff().orElse(null)));
     }
 
     static boolean isDefault(Shutdown shutdown) {
@@ -103,7 +108,7 @@ public record SpecNotes(
 
     /** The answers with the notes that came after the first ones. A release that lacks a note takes it for an answer. */
     public Set<String> newerAmong(Set<String> answers) {
-        if (expireMillis == 0 && !chosenIntensity && owner == null) {
+        if (expireMillis == 0 && !chosenIntensity && owner == null && backOff == null) {
             return answers;
         }
         Set<String> texts = new TreeSet<>(answers);
@@ -115,6 +120,10 @@ public record SpecNotes(
         }
         if (owner != null) {
             texts.add(OWNER + owner);
+        }
+        if (backOff != null) {
+            texts.add(BACK_OFF + backOff.initial().toMillis() + ","
+                    + backOff.max().toMillis());
         }
         return texts;
     }
@@ -134,6 +143,7 @@ public record SpecNotes(
         NodePin pin = null;
         long expireMillis = 0;
         String owner = null;
+        RestartBackOff backOff = null;
         for (String text : read.answers()) {
             if (text.startsWith(PREFERRED) || text.startsWith(REQUIRED)) {
                 pin = new NodePin(text.substring(text.indexOf('=') + 1), text.startsWith(REQUIRED));
@@ -144,6 +154,9 @@ public record SpecNotes(
             } else if (text.startsWith(OWNER)) {
                 owner = text.substring(OWNER.length());
                 answers.remove(text);
+            } else if (text.startsWith(BACK_OFF)) {
+                backOff = backOffIn(text);
+                answers.remove(text);
             }
         }
         SpecNotes notes = new SpecNotes(
@@ -153,7 +166,19 @@ public record SpecNotes(
                 answers.remove(CHOSEN_INTENSITY),
                 answers.remove(SUSPENDED),
                 expireMillis,
-                owner);
+                owner,
+                backOff);
         return read.with(Set.copyOf(answers), WireValues.shared(NONE, notes));
+    }
+
+    private static RestartBackOff backOffIn(String text) {
+        int comma = text.indexOf(',');
+        RestartBackOff usual = RestartBackOff.DEFAULT;
+        return new RestartBackOff(
+                Duration.ofMillis(Long.parseLong(text.substring(BACK_OFF.length(), comma))),
+                usual.multiplier(),
+                Duration.ofMillis(Long.parseLong(text.substring(comma + 1))),
+                usual.jitter(),
+                usual.resetAfter());
     }
 }

@@ -234,7 +234,8 @@ public record StoredSpec(
                 notes.chosenIntensity(),
                 false,
                 notes.expireMillis(),
-                notes.owner()));
+                notes.owner(),
+                notes.backOff()));
     }
 
     /** A copy whose child must not start, or may start again. */
@@ -246,7 +247,8 @@ public record StoredSpec(
                 notes.chosenIntensity(),
                 suspended,
                 notes.expireMillis(),
-                notes.owner()));
+                notes.owner(),
+                notes.backOff()));
     }
 
     /** A copy whose entity belongs to this tenant, or to none. */
@@ -260,7 +262,8 @@ public record StoredSpec(
                         notes.chosenIntensity(),
                         notes.suspended(),
                         notes.expireMillis(),
-                        tenant));
+                        tenant,
+                        notes.backOff()));
     }
 
     public StoredSpec with(SpecNotes newNotes) {

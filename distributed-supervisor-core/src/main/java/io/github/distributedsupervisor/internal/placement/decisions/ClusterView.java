@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.placement.decisions;
 
+import io.github.distributedsupervisor.NodePin;
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
@@ -7,6 +8,7 @@ import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -233,6 +235,41 @@ public record ClusterView(
     /** The node for a child that runs nowhere; null when no node can run it. */
     public @Nullable String placementOf(StoredSpec spec, @Nullable Asker asker) {
         return new Placer(this).chooseFor(spec, asker);
+    }
+
+    /** Whether other nodes accept children, but the one that a child requires does not. */
+    public boolean lacksNodeOf(StoredSpec spec) {
+        NodePin pin = spec.pin();
+        return pin != null
+                && pin.required()
+                && !spec.notes().suspended()
+                && !readyNodes().isEmpty()
+                && placementOf(spec) == null;
+    }
+
+    /**
+     * Whether a child would wait for its node in vain. A temporary child does not outlast the process of its node, so it can
+     * only wait for one that hangs for now.
+     */
+    public boolean endsWithoutNode(StoredSpec spec) {
+        NodePin pin = spec.pin();
+        return pin != null
+                && spec.restart() == Restart.TEMPORARY
+                && lacksNodeOf(spec)
+                && members.stream()
+                        .noneMatch(node -> stateOf(node) == NodeState.HANGING
+                                && factsOf(node).isCalled(pin.node()));
+    }
+
+    /** Explains {@link #lacksNodeOf}. */
+    public static String whyNoNodeFor(StoredSpec spec) {
+        String absent =
+                "its required node '" + Objects.requireNonNull(spec.pin()).node()
+                        + "' is absent, accepts no children, or lacks the type '" + spec.type() + "'. ";
+        return absent
+                + (spec.restart() == Restart.TEMPORARY
+                        ? "A temporary child does not wait for its node; choose another one"
+                        : "Start or undrain that node, or move, update or terminate the child");
     }
 
     /** The node for a child with this name that this node starts, regardless of its type. */

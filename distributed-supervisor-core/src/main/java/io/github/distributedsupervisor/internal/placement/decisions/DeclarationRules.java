@@ -132,7 +132,8 @@ public record DeclarationRules(List<Declarations> nodes, boolean complete, BiPre
                     current.notes().chosenIntensity(),
                     false,
                     current.notes().expireMillis(),
-                    current.notes().owner()));
+                    current.notes().owner(),
+                    current.notes().backOff()));
         }
         return current.notes().suspended() ? current.suspended(false) : null;
     }

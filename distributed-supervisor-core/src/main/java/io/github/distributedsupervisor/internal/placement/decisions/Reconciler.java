@@ -223,7 +223,7 @@ public final class Reconciler {
         if (input.view().ready(target) && !input.overdue().contains(record.name())) {
             return new Action.Assign(record, Objects.requireNonNull(target), false);
         }
-        return assign(record, placer, false);
+        return input.view().endsWithoutNode(record.spec()) ? new Action.Remove(record) : assign(record, placer, false);
     }
 
     private static @Nullable Action decideAboutUnhosted(ChildRecord record, Placer placer, PoisonCheck poisonCheck) {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.placement.decisions;
 
 import io.github.distributedsupervisor.NodePin;
+import io.github.distributedsupervisor.RestartBackOff;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.SpecNotes.Origin;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
@@ -39,6 +40,7 @@ public final class SpecChanges {
             compare(found, "shutdown", shutdownOf(current), shutdownOf(wanted));
         }
         compare(found, "intensity", limitOf(current), limitOf(wanted));
+        compare(found, "backOff", backOffOf(current), backOffOf(wanted));
         compare(found, "node", comparedPin(current, wanted), wanted.pin());
         compare(found, "passivateAfter", timeOf(current.passivateMillis()), timeOf(wanted.passivateMillis()));
         compare(
@@ -86,6 +88,11 @@ public final class SpecChanges {
 
     private static String limitOf(StoredSpec spec) {
         return spec.hasOwnIntensity() ? intensityOf(spec) : "by default";
+    }
+
+    private static String backOffOf(StoredSpec spec) {
+        RestartBackOff backOff = spec.notes().backOff();
+        return backOff == null ? "by default" : backOff.initial() + " to " + backOff.max();
     }
 
     private static String intensityOf(StoredSpec spec) {

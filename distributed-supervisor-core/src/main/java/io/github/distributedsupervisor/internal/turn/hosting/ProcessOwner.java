@@ -119,6 +119,11 @@ public interface ProcessOwner {
         return null;
     }
 
+    /** Null unless the process is a linked child. */
+    default LinkedChildren.@Nullable Parent parent() {
+        return null;
+    }
+
     /** Whether the child has had no instance before this one. Any thread. */
     default boolean isFirst(String name, long incarnation) {
         return false;

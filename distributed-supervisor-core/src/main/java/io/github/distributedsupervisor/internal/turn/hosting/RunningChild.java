@@ -74,7 +74,7 @@ public interface RunningChild {
     void wake();
 
     /**
-     * Completes when no thread runs the child's code. This can be later than its stop, when the code ignores an
+     * Completes when no thread runs the code of the child or of its linked children. This can be later than its stop, when the code ignores an
      * interruption. Can be called on any thread.
      */
     CompletableFuture<@Nullable Void> whenIdle();
@@ -166,7 +166,7 @@ public interface RunningChild {
     /** Applies those parts of a changed spec that need no new instance. Any thread. */
     default void follow(Set<String> answers, Shutdown newShutdown) {}
 
-    /** Whether a timer is set, a stream is open or a publisher is being consumed. */
+    /** Whether a timer is set, a stream is open, a publisher is being consumed, or a linked child is active. */
     boolean hasTimers();
 
     /**

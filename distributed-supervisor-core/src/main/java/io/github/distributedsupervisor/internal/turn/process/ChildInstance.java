@@ -66,6 +66,7 @@ final class ChildInstance {
     final Turns turns;
     final BackgroundWork background;
     final TurnEnds ends;
+    final Links links = new Links();
     private final FailedCommits commits;
     private final InstanceParts parts;
     private final ChildObject child;
@@ -106,7 +107,7 @@ final class ChildInstance {
         this.messages = new CallHandling(parts, background, ends, once, invoker, tenant);
         this.runs = new RunHandling(parts, timers, reminders, ends);
         this.waits = new Waits(parts.name(), ending);
-        this.context = new ProcessContext(parts, timers, reminders, turns, background, waits, tenant);
+        this.context = new ProcessContext(parts, timers, reminders, turns, background, waits, tenant, links);
     }
 
     /** Creates the child and restores its state. Returns the exception, or null on success. */

@@ -331,6 +331,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     public void continueAs(long newIncarnation) {
         incarnation = newIncarnation;
         child.maker.continuedAs(newIncarnation);
+        instance.links.wake();
     }
 
     @Override
@@ -342,6 +343,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
     @Override
     public void wake() {
         thread.wake();
+        instance.links.wake();
     }
 
     @Override
@@ -382,7 +384,7 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public CompletableFuture<@Nullable Void> whenIdle() {
-        return thread.slot.whenIdle();
+        return thread.slot.whenIdle().thenComposeAsync(idle -> instance.links.whenIdle(), Runnable::run);
     }
 
     @Override
@@ -460,6 +462,9 @@ public final class ChildProcess implements RunningChild, ChildThread.Steps {
 
     @Override
     public boolean hasTimers() {
-        return timers.anyActive() || instance.awaitsDurableMessages() || instance.background.isActive();
+        return timers.anyActive()
+                || instance.awaitsDurableMessages()
+                || instance.background.isActive()
+                || instance.links.areActive();
     }
 }

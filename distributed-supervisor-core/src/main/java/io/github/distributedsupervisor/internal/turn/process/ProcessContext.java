@@ -4,9 +4,12 @@ import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
 import io.github.distributedsupervisor.ChildContext.Timer;
 import io.github.distributedsupervisor.ChildRef;
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Consumption;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.Due;
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.OnCrash;
 import io.github.distributedsupervisor.PresenceChange;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Stateful;
@@ -17,6 +20,7 @@ import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.exception.TooManyRemindersException;
 import io.github.distributedsupervisor.internal.bridge.CurrentRun;
 import io.github.distributedsupervisor.internal.bridge.JobContext;
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
 import io.github.distributedsupervisor.internal.bridge.Numbered;
 import io.github.distributedsupervisor.internal.bridge.SupervisorOfChild;
 import io.github.distributedsupervisor.internal.bridge.TenantRef;
@@ -26,6 +30,7 @@ import io.github.distributedsupervisor.internal.support.Settings;
 import io.github.distributedsupervisor.internal.topics.NamedTopic;
 import io.github.distributedsupervisor.internal.turn.Turns;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
+import io.github.distributedsupervisor.internal.turn.hosting.LinkedChildren;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
 import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
 import io.github.distributedsupervisor.internal.turn.state.EntityOwner;
@@ -70,6 +75,7 @@ final class ProcessContext implements ChildContext, JobContext {
     private final BackgroundWork background;
     private final Waits waits;
     private final EntityOwner owner;
+    private final Links links;
 
     /** Whether the instance has taken its last turn. On the child's thread. */
     private boolean stopping;
@@ -91,7 +97,9 @@ final class ProcessContext implements ChildContext, JobContext {
             Turns turns,
             BackgroundWork background,
             Waits waits,
-            EntityOwner owner) {
+            EntityOwner owner,
+            Links links) {
+        this.links = links;
         this.owner = owner;
         this.parts = parts;
         this.services = parts.services();
@@ -268,6 +276,11 @@ final class ProcessContext implements ChildContext, JobContext {
 
     /** Returns when the reminder is due so far; null for a new one. */
     private @Nullable Long requireRoom(String reminder) {
+        if (LinkedNames.isLinked(parts.name())) {
+            throw new IllegalStateException("the linked child '" + EntityName.readable(name())
+                    + "' has no record, so it cannot have the reminder or schedule '" + reminder
+                    + "'. Use a timer, or let its parent have the reminder");
+        }
         Long pending = reminders.dueOf(Schedule.checkName(reminder));
         if (pending == null && reminders.count() >= MOST_REMINDERS) {
             throw new TooManyRemindersException(name(), reminders.count(), MOST_REMINDERS);
@@ -359,6 +372,33 @@ final class ProcessContext implements ChildContext, JobContext {
     }
 
     @Override
+    public ChildRef startLinked(ChildSpec spec, OnCrash onCrash) {
+        Objects.requireNonNull(onCrash, "onCrash");
+        requireOwnThread("startLinked");
+        if (setInStart == null && parts.child().traits().entity()) {
+            throw new IllegalStateException("entity '" + name() + "' can start a linked child only in onStart, because"
+                    + " that is not saved: a deployment, a move or a rollback ends it");
+        }
+        if (!(services.supervisor().get() instanceof LinkedChildren.Source source)) {
+            throw new IllegalStateException("child '" + name() + "' runs alone, so it cannot start a linked child."
+                    + " Test it with @AutoConfigureTestSupervisor");
+        }
+        LinkedChildren linked = links.open(() -> source.linkedChildrenOf(new LinkedChildren.Parent(
+                name(), owner.tenant(), parts.child().contexts(), services, this::incarnation, this::crash)));
+        if (linked == null) {
+            throw new IllegalStateException(
+                    "child '" + name() + "' cannot start a linked child while it is being stopped");
+        }
+        return linked.start(spec, onCrash);
+    }
+
+    @Override
+    public boolean stopLinked(ChildRef child) {
+        requireOwnThread("stopLinked");
+        return links.stop(child);
+    }
+
+    @Override
     public Checkpoint checkpoint() {
         requireOwnThread("checkpoint");
         if (!(parts.child().get() instanceof Stateful)) {
@@ -419,7 +459,10 @@ final class ProcessContext implements ChildContext, JobContext {
 
     @Override
     public void stopAbnormally(String reason) {
-        Throwable failure = new SupervisorException("child '" + name() + "' stopped itself: " + reason);
+        crash(new SupervisorException("child '" + name() + "' stopped itself: " + reason));
+    }
+
+    private void crash(Throwable failure) {
         askToEnd("stopAbnormally", () -> parts.ending().crash(failure));
     }
 

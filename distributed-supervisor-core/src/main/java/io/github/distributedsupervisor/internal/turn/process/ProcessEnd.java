@@ -54,8 +54,11 @@ final class ProcessEnd {
     private volatile boolean stopIsOrdered;
     private volatile @Nullable StopOrder canBeGivenUp;
 
-    /** The stops that wait for open turns. */
+    /** The stops that wait for open turns, or for the linked children. */
     private List<StopOrder> postponedStops = List.of();
+
+    /** Whether its end goes on when its linked children have stopped. Used only by the child's thread. */
+    private boolean awaitsLinked;
 
     /** Whether it was over before it got its thread, so that the next instance may run. Used only by that thread. */
     private boolean late;
@@ -79,6 +82,26 @@ final class ProcessEnd {
         late = isOver();
     }
 
+    /** Stops the linked children, and then runs the rest of an end on the child's thread. No thread waits meanwhile. */
+    void afterLinked(StopReason reason, Runnable rest) {
+        CompletableFuture<?> stopped = instance.links.stopAll(reason);
+        if (stopped.isDone()) {
+            rest.run();
+            return;
+        }
+        awaitsLinked = true;
+        ending.hear(Ending.Heard.NOBODY);
+        var unused = stopped.thenRunAsync(
+                () -> {
+                    thread.order(() -> {
+                        awaitsLinked = false;
+                        rest.run();
+                    });
+                    thread.wakeOnReserve();
+                },
+                Runnable::run);
+    }
+
     // ---- ending by itself
 
     /** Ends the child if it has asked for that or has crashed. Returns whether there may be more to do. */
@@ -99,12 +122,15 @@ final class ProcessEnd {
             } else if (ending.kind().counts() && !ending.wasInterrupted()) { // else a stop has probably caused it
                 ownEnd = StopReason.CRASHED;
             }
-            endByItself();
+            afterLinked(ending.reason(), this::endByItself);
         }
         return true;
     }
 
     private void endByItself() {
+        if (isOver()) {
+            return; // a stop has abandoned it, and does the rest
+        }
         LimitedMethod stopping = new LimitedMethod(limits);
         // onStop runs anyway when a child stops by itself
         boolean brutal = shutdown.mode() == Shutdown.Mode.BRUTAL_KILL;
@@ -150,7 +176,9 @@ final class ProcessEnd {
             return;
         }
         ifRequested(); // the child may have asked for its end before this stop
-        if (isOver()) {
+        if (awaitsLinked) {
+            keepForLater(stop);
+        } else if (isOver()) {
             if (!stop.result.isDone()) { // a stop that was given up must leave the mailbox to the next instance
                 mailbox.stopBegins();
             }
@@ -160,10 +188,25 @@ final class ProcessEnd {
             mailbox.stopBegins();
             limit(stop);
             beginStop();
-            byte[] state = instance.captureAndStop(stop.reason, stop.capture, stop.callsOnStop());
-            finish();
-            stop.end(Stopped.End.DONE, state);
+            afterLinked(stop.reason, () -> captureAndStop(stop));
         }
+    }
+
+    private void captureAndStop(StopOrder stop) {
+        if (isOver()) {
+            stop(stop); // it was abandoned meanwhile
+            return;
+        }
+        byte[] state = instance.captureAndStop(stop.reason, stop.capture, stop.callsOnStop());
+        finish();
+        // while the code of a linked child still runs, its successor must not start on another node
+        stop.end(instance.links.whenIdle().isDone() ? Stopped.End.DONE : Stopped.End.ABANDONED, state);
+    }
+
+    private void keepForLater(StopOrder stop) {
+        postponedStops = Stream.concat(postponedStops.stream(), Stream.of(stop))
+                .filter(each -> !each.result.isDone())
+                .toList();
     }
 
     /**
@@ -171,9 +214,7 @@ final class ProcessEnd {
      * so that short answers can end without being followed by others.
      */
     private void postpone(StopOrder stop) {
-        postponedStops = Stream.concat(postponedStops.stream(), Stream.of(stop))
-                .filter(each -> !each.result.isDone())
-                .toList();
+        keepForLater(stop);
         if (parts.child().traits().reentrant() && stop.postpone()) {
             mailbox.pause();
             stop.cancelWhenDone(
@@ -183,7 +224,7 @@ final class ProcessEnd {
 
     void continueStops() {
         List<StopOrder> stops = postponedStops;
-        if (!stops.isEmpty() && !instance.turns.open.any()) {
+        if (!stops.isEmpty() && !awaitsLinked && !instance.turns.open.any()) {
             postponedStops = List.of();
             stops.forEach(this::stop);
         }
@@ -205,14 +246,19 @@ final class ProcessEnd {
 
     /** When the time is over, the child is interrupted. After twice the time, it is abandoned. */
     private void limit(StopOrder stop) {
+        Runnable interruption = () -> {
+            var unused = instance.links.stopAll(stop.reason); // they do not wait for a parent that hangs
+            hurry();
+        };
         stop.cancelWhenDone(
-                limits.start(stop.shutdown, stop.unlessDone(this::hurry), stop.unlessDone(() -> abandon(stop))));
+                limits.start(stop.shutdown, stop.unlessDone(interruption), stop.unlessDone(() -> abandon(stop))));
     }
 
     void hurry() {
         if (instance.attempts != null) {
             instance.attempts.interrupt();
         }
+        instance.links.hurry();
         limits.interrupt();
         thread.order(instance.turns.open::cutShort);
         thread.wakeOnReserve();
@@ -253,6 +299,9 @@ final class ProcessEnd {
         ending.hear(Ending.Heard.OWN_THREAD);
         timers.close();
         instance.abandon();
+        if (!instance.links.stopAll(StopReason.CRASHED).isDone()) { // only after a start that was abandoned
+            instance.links.hurry();
+        }
     }
 
     boolean isOpen() {

@@ -86,8 +86,10 @@ final class ProcessStart {
             instance.attempts = parts.child().get() instanceof QueueOwner queue ? queue.attempts() : null;
             link.owner().started(link.process());
         } else {
-            end.finish();
-            link.owner().failedToStart(link.process(), failure);
+            end.afterLinked(StopReason.CRASHED, () -> {
+                end.finish();
+                link.owner().failedToStart(link.process(), failure);
+            });
         }
     }
 

@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.classes.ChildClass;
 import io.github.distributedsupervisor.internal.turn.hosting.ChildChange;
 import io.github.distributedsupervisor.internal.turn.hosting.Confirmation;
+import io.github.distributedsupervisor.internal.turn.hosting.LinkedChildren;
 import io.github.distributedsupervisor.internal.turn.instance.ChildObject;
 import io.github.distributedsupervisor.internal.turn.instance.InstanceParts;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
@@ -47,6 +48,12 @@ public final class EntityOwner {
     /** The contexts with which the instance starts. */
     public CallerContexts contextsOfStart() {
         ChildObject child = parts.child();
+        LinkedChildren.Parent parent = parts.owner().parent();
+        if (parent != null) {
+            String tenant = parent.tenant();
+            owner = tenant == null ? null : new OwnerNote(tenant, TenantNames.plainOf(child.name));
+            return parent.contexts();
+        }
         CallerContexts ofNode = parts.services().calls().contexts();
         boolean named = TenantNames.hasTenant(child.name);
         if (named && !tenants.exist()) {
