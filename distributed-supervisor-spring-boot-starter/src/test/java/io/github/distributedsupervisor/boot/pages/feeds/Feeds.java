@@ -115,7 +115,11 @@ class Feeds {
         }
     }
 
-    record FeedRow(long id, String url) {}
+    record FeedRow(long id, String url) {
+        ChildSpec spec() {
+            return ChildSpec.of(FeedChild.class).name("feed:" + id).args(url);
+        }
+    }
 
     @Component
     static class FeedRepository {
@@ -130,13 +134,11 @@ class Feeds {
     record FeedWorkers(DistributedSupervisor supervisor, FeedRepository feeds) {
         @Scheduled(fixedDelay = 5_000)
         void follow() {
-            supervisor.ensureAll(
-                    "feed:",
-                    () -> feeds.findAll().stream()
-                            .map(row -> ChildSpec.of(FeedChild.class)
-                                    .name("feed:" + row.id())
-                                    .args(row.url()))
-                            .toList());
+            supervisor.ensureAll("feed:", this::specs);
+        }
+
+        List<ChildSpec> specs() {
+            return feeds.findAll().stream().map(FeedRow::spec).toList();
         }
     }
 
