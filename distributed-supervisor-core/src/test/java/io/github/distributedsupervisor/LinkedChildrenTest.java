@@ -315,7 +315,7 @@ class LinkedChildrenTest {
         call("hanging", "a", "cast");
         await().until(() -> supervisor.<Integer>call("hanging", "count") == 1);
         GATES.put("hanging", new CompletableFuture<>());
-        supervisor.callAsync("@linked:hanging/b", "hang");
+        var unused = supervisor.callAsync("@linked:hanging/b", "hang");
         expect("hanging", "b hangs");
 
         CompletableFuture<?> move =
