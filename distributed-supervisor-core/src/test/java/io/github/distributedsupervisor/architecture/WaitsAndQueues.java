@@ -21,6 +21,7 @@ final class WaitsAndQueues {
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
             "ElasticExecutor", // the futures of Messenger, DefaultSupervisor and LinkedGroup
             "EventDispatcher", // listeners, on close: 1 s
+            "LinkedGroup", // the first start of a linked child, or its stop by its parent: start-timeout
             "MapWrites", // a write into the map: 60 s
             "GuardedPlacement", // the application's placement strategy: 500 ms
             "HazelcastTransport", // other nodes to fetch their last replies, on close: 1 s
@@ -44,7 +45,8 @@ final class WaitsAndQueues {
     static final DescribedPredicate<JavaClass> UNTIMED_WAITS = listed(
             "UNTIMED_WAITS",
             "DefaultSupervisor", // each request has a timeout, and close ends it
-            "ElasticExecutor", // the futures of the other two always complete, and LinkedGroup has start-timeout
+            "ElasticExecutor", // the futures of the others always complete
+            "LinkedGroup", // a timer fails each future after start-timeout
             "Messenger"); // timeouts are checked every 20 ms, and close ends all messages
 
     /** A queue counts its bytes, or holds small entries: a few references and one name, less than 1 KB. */
