@@ -33,9 +33,14 @@ final class Loopback {
         return Objects.requireNonNull(Integer.getInteger(FIRST_PORT));
     }
 
+    /** Whether the others join this process. */
+    static boolean isFirst() {
+        return Boolean.getBoolean(IS_FIRST);
+    }
+
     /** The port of this process; 0 for any. */
     static int ownPort() {
-        return Boolean.getBoolean(IS_FIRST) ? firstPort() : 0;
+        return isFirst() ? firstPort() : 0;
     }
 
     /** For a process of a {@link MeasuredCluster}. */

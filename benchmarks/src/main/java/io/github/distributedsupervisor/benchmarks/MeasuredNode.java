@@ -34,7 +34,9 @@ public final class MeasuredNode {
         HAZELCAST,
         SUPERVISOR,
         PEKKO,
-        PEKKO_REMEMBERING
+        PEKKO_REMEMBERING,
+        REGISTERED_OBJECTS,
+        PEKKO_REGISTERED_ACTORS
     }
 
     /** What a process can be asked. Each command takes one number. */
@@ -88,6 +90,8 @@ public final class MeasuredNode {
             case SUPERVISOR -> SupervisorContestant.inMemory();
             case PEKKO -> new PekkoContestant(nodes, false);
             case PEKKO_REMEMBERING -> new PekkoContestant(nodes, true);
+            case REGISTERED_OBJECTS -> new RegisteredObjects();
+            case PEKKO_REGISTERED_ACTORS -> new PekkoRegisteredActors(nodes);
         };
     }
 

@@ -83,7 +83,7 @@ final class PekkoContestant implements Contestant {
         sharding.init(Entity.of(ECHO, context -> echo()));
     }
 
-    private static Behavior<Request> echo() {
+    static Behavior<Request> echo() {
         long process = ProcessHandle.current().pid();
         return Behaviors.receiveMessage(request -> {
             request.replyTo().tell(new Answer(request.quote(), process));

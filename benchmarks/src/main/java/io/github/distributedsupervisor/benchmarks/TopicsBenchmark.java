@@ -32,8 +32,8 @@ public final class TopicsBenchmark {
                     cluster.askAll(Command.SUBSCRIBE, subscribers - present);
                     cluster.ask(Command.PROBE, 0);
                 }
+                fanOut(own, pekko, NODES * subscribers, present == 0 ? 15 : 3, quick);
                 present = subscribers;
-                fanOut(own, pekko, NODES * subscribers, quick);
             }
             int topics = quick ? 1_000 : 10_000;
             Figures.print("heap bytes for a topic in each process", heapOfATopic(own, topics));
@@ -42,11 +42,11 @@ public final class TopicsBenchmark {
         HostProcess.end();
     }
 
-    private static void fanOut(MeasuredCluster own, MeasuredCluster pekko, int subscribers, boolean quick)
+    private static void fanOut(MeasuredCluster own, MeasuredCluster pekko, int subscribers, int warmUps, boolean quick)
             throws IOException {
         List<Double> ofOwn = new ArrayList<>();
         List<Double> ofPekko = new ArrayList<>();
-        for (int round = quick ? -2 : -15; round < (quick ? 1 : 11); round++) {
+        for (int round = quick ? -2 : -warmUps; round < (quick ? 1 : 11); round++) {
             double one = own.ask(Command.PUBLISH, 0)[0] * subscribers;
             double other = pekko.ask(Command.PUBLISH, 0)[0] * subscribers;
             if (round >= 0) {
