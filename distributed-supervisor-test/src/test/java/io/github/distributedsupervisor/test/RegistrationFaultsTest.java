@@ -60,6 +60,7 @@ class RegistrationFaultsTest {
         cluster.awaitSettled();
         assertThat(lastEnds).containsEntry("socket:stays", Reason.NODE_LOST);
         assertThatThrownBy(() -> call(0, "socket:stays")).isInstanceOf(ChildNotFoundException.class);
+        assertThat(call(2, "socket:stays")).isEqualTo("on 2");
         assertThatThrownBy(() -> call(2, "socket:closes"))
                 .as("the side that is cut off cannot know")
                 .isInstanceOfAny(ChildUnavailableException.class, NodeUnavailableException.class);

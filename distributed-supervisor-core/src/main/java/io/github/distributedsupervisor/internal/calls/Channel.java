@@ -55,6 +55,9 @@ final class Channel {
     /** Whether the node has said in this session that the child is not there. */
     private boolean isReturning;
 
+    /** The stamp of the registration for which this session has begun; 0 for a child. */
+    private long registration;
+
     /** The numbers of the open calls that take effect once; null before the first. */
     private @Nullable NavigableSet<Long> open;
 
@@ -151,6 +154,7 @@ final class Channel {
         }
         flushing = true;
         try {
+            leaveEndedRegistration();
             while (settle() && !waiting.isEmpty() && underWay.size() < WINDOW && !route.isSearching()) {
                 if (left != null && left.keeps(waiting.element())) {
                     waiting.remove();
@@ -235,6 +239,19 @@ final class Channel {
         recovering = true;
     }
 
+    /** Goes on without the node of a registration that has ended. That node may be dead, and would hold up the calls to a successor. */
+    private void leaveEndedRegistration() {
+        if (registration == 0 || registration == channels.whereabouts.registrationOf(name)) {
+            return;
+        }
+        registration = 0;
+        recovering = true;
+        while (!underWay.isEmpty() && underWay.getLast().number > taken) {
+            left = left == null ? new LeftMessages() : left;
+            left.add(underWay.removeLast());
+        }
+    }
+
     /** Returns whether a message whose answer is lost is a call that takes effect once. */
     private boolean prepareRepetition(Pending pending, Reply.Lost lost) {
         if (pending.repeatable == null) {
@@ -288,6 +305,9 @@ final class Channel {
     private void transmit(Pending pending) {
         if (pending.isDone()) {
             return;
+        }
+        if (nextSequence == 0) {
+            registration = channels.whereabouts.registrationOf(name);
         }
         pending.sequence = nextSequence++;
         long number = ++sent;
@@ -443,6 +463,7 @@ final class Channel {
             leaveIfGone(nowNanos, notifications);
             if (!expired.isEmpty()
                     || route.mayBeLeased
+                    || registration != 0
                     || (!waiting.isEmpty() && waiting.element().isRefusableRequest())) {
                 flush();
             }

@@ -103,6 +103,11 @@ public final class ClusterTopics implements Topics.Nodes {
 
     @Override
     public @Nullable String whyCutOff() {
+        return whyCutOff(context);
+    }
+
+    /** Why a node does not reach the nodes that are known to run; null if it does. */
+    public static @Nullable String whyCutOff(NodeContext context) {
         if (!context.leases().memberRuns()) {
             return "the Hazelcast member of this process has ended; restart the process";
         }

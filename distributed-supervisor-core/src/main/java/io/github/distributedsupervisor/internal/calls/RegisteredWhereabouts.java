@@ -40,6 +40,11 @@ public record RegisteredWhereabouts(
     }
 
     @Override
+    public long registrationOf(String name) {
+        return presences.tracker().stampOf(name);
+    }
+
+    @Override
     public CompletableFuture<Found> find(String name) {
         return find(name, null, true, true);
     }
@@ -108,7 +113,9 @@ public record RegisteredWhereabouts(
 
     @Override
     public void requireAccess(String name) {
-        children.requireAccess(name);
+        if (registrationOf(name) == 0) { // a standby still reaches those of its own side
+            children.requireAccess(name);
+        }
     }
 
     @Override

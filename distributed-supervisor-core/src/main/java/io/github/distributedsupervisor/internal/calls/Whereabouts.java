@@ -31,6 +31,11 @@ interface Whereabouts {
         return null;
     }
 
+    /** The stamp of the registration that has a name now; 0 for none. */
+    default long registrationOf(String name) {
+        return 0;
+    }
+
     /** Counts a message that the application itself sends. */
     default void countTraffic() {}
 

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.internal.calls.ClusterStreams;
+import io.github.distributedsupervisor.internal.calls.ClusterTopics;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.cluster.ClientMember;
@@ -86,6 +87,11 @@ public final class PresenceLinks implements Tracker.Cluster, Tracker.Children {
     @Override
     public int largestMessage() {
         return context.settings().sizeLimits().message();
+    }
+
+    @Override
+    public @Nullable String whyCutOff() {
+        return ClusterTopics.whyCutOff(context);
     }
 
     @Override

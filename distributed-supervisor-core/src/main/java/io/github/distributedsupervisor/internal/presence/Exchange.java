@@ -20,6 +20,10 @@ final class Exchange {
     static final long PATIENCE_MILLIS = 2_000;
 
     private static final long HEARTBEAT_MILLIS = 1_000;
+
+    /** Ticks come more often while anything waits, so more time between two steps is a pause of this process. */
+    private static final long LONGEST_STEP_MILLIS = 500;
+
     private static final int MOST_BYTES = 64 * 1024;
 
     private final Tracker.Cluster cluster;
@@ -33,6 +37,8 @@ final class Exchange {
     private final Queue<Round> rounds = new ArrayDeque<>();
     private long round;
     private long sessions;
+    private long lookedMillis;
+    private long runningMillis;
     private boolean wantsWorkers;
     private boolean sendsWorkers;
 
@@ -61,6 +67,15 @@ final class Exchange {
         this.table = table;
         this.receiver = receiver;
         this.round = leastNumber();
+        this.lookedMillis = time.millis();
+    }
+
+    /** A clock that leaves out the pauses of this process, which must not look like the silence of another. */
+    private long runningMillis() {
+        long now = time.millis();
+        runningMillis += Math.min(now - lookedMillis, LONGEST_STEP_MILLIS);
+        lookedMillis = now;
+        return runningMillis;
     }
 
     /** Greater than the rounds and sessions of an earlier supervisor on this member. */
@@ -91,7 +106,7 @@ final class Exchange {
             sessions = Math.max(sessions + 1, leastNumber());
             // the last notice and the header exceed the room of an update
             int mostBytes = Math.max(1, Math.min(MOST_BYTES, cluster.largestMessage() - 1024));
-            return new Peer(member, new Feed(own, sessions, mostBytes), time.millis());
+            return new Peer(member, new Feed(own, sessions, mostBytes), runningMillis());
         });
     }
 
@@ -112,7 +127,7 @@ final class Exchange {
     /** Runs an action when this node and all others that answer have each other's present claims. Never in this call. */
     void afterRound(Runnable then) {
         cluster.others().forEach(this::peerOf); // and drops none, because one of them may be amid an update
-        long now = time.millis();
+        long now = runningMillis();
         for (Peer peer : peers.values()) {
             if (peer.echoed >= round) {
                 peer.owingSinceMillis = now;
@@ -141,7 +156,7 @@ final class Exchange {
     }
 
     private boolean isOver(Round open) {
-        long now = time.millis();
+        long now = runningMillis();
         return now >= open.deadlineMillis()
                 || peers.values().stream()
                         .allMatch(peer -> peer.echoed >= open.number()
@@ -150,7 +165,7 @@ final class Exchange {
     }
 
     private void send(Peer peer, Update update) {
-        peer.sentMillis = time.millis();
+        peer.sentMillis = runningMillis();
         cluster.send(
                 peer.member,
                 update.toEnvelope(cluster.self()),
@@ -180,7 +195,7 @@ final class Exchange {
     private void heardFrom(Peer peer) {
         if (!peer.listens) {
             peer.listens = true;
-            peer.owingSinceMillis = time.millis();
+            peer.owingSinceMillis = runningMillis();
         }
     }
 
@@ -225,7 +240,7 @@ final class Exchange {
         }
         if (header.echo() > peer.echoed) {
             peer.echoed = header.echo();
-            peer.owingSinceMillis = time.millis();
+            peer.owingSinceMillis = runningMillis();
         }
     }
 
@@ -237,7 +252,7 @@ final class Exchange {
     void tick(boolean beats) {
         dropLost();
         cluster.others().forEach(this::peerOf);
-        long now = time.millis();
+        long now = runningMillis();
         for (Peer peer : peers.values()) {
             if (now - peer.sentMillis >= HEARTBEAT_MILLIS) {
                 Update open = peer.feed.open();

@@ -51,6 +51,7 @@ public final class Tracker {
     private final AtomicInteger registrations = new AtomicInteger();
     private final AtomicLong replaced = new AtomicLong();
     private boolean knowsWorkers;
+    private boolean wasCutOff;
     private boolean ticking;
     private int ticks;
     private boolean closed;
@@ -70,6 +71,11 @@ public final class Tracker {
         void send(String member, Envelope envelope, Consumer<Reply> replyTo);
 
         int largestMessage();
+
+        /** Why this node does not reach the nodes that are known to run; null if it does. */
+        default @Nullable String whyCutOff() {
+            return null;
+        }
 
         /** Runs an action after this time, on any thread. */
         void later(long millis, Runnable action);
@@ -151,7 +157,19 @@ public final class Tracker {
         oldNodes.tick(watchers.count() > 0);
         if (++ticks % TICKS_BETWEEN_AUDITS == 0) {
             auditWorkers();
+            warnIfCutOff();
         }
+    }
+
+    /** A watch cannot fail, because a standby must start with its beans, and may reach the others later. */
+    private void warnIfCutOff() {
+        String why = watchers.count() > 0 ? parts.cluster().whyCutOff() : null;
+        if (why != null && !wasCutOff) {
+            LOG.warn(
+                    "the watches of this node do not see the registrations and workers of the active nodes, because {}",
+                    why);
+        }
+        wasCutOff = why != null;
     }
 
     /** Completes when this node and all others that answer have each other's claims, or after two seconds. */
@@ -166,12 +184,16 @@ public final class Tracker {
         if (knowsWorkers) {
             then.run();
         } else {
-            exchange.wantWorkers();
-            exchange.afterRound(() -> {
-                knowsWorkers = true;
-                then.run();
-            });
+            afterRoundWithWorkers(then);
         }
+    }
+
+    private void afterRoundWithWorkers(Runnable then) {
+        exchange.wantWorkers();
+        exchange.afterRound(() -> {
+            knowsWorkers = true;
+            then.run();
+        });
     }
 
     private long nextStamp() {
@@ -185,23 +207,28 @@ public final class Tracker {
     public CompletableFuture<Boolean> register(String name, Holder holder) {
         Claim claim =
                 new Claim(nextStamp(), self, "", holder); // now, because the checks of an older one may take longer
-        String plain = TenantNames.plainOf(name);
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         var unused = parts.children()
-                .exists(plain)
+                .exists(TenantNames.plainOf(name))
                 .whenCompleteAsync(
                         (exists, unknown) -> {
-                            if (unknown == null && exists) {
+                            if (unknown != null) {
+                                withWorkers(() -> addUnlessWorkerRuns(name, claim, false, done));
+                            } else if (exists) {
                                 done.complete(false);
-                                return;
+                            } else {
+                                addUnlessWorkerRuns(name, claim, true, done);
                             }
-                            withWorkers(() -> ifWorkerRuns(plain, () -> done.complete(false), () -> {
-                                add(name, claim, unknown == null);
-                                exchange.afterRound(() -> done.complete(true));
-                            }));
                         },
                         parts.thread());
         return done;
+    }
+
+    private void addUnlessWorkerRuns(String name, Claim claim, boolean checked, CompletableFuture<Boolean> done) {
+        ifWorkerRuns(TenantNames.plainOf(name), () -> done.complete(false), () -> {
+            add(name, claim, checked);
+            afterRoundWithWorkers(() -> done.complete(true));
+        });
     }
 
     /** The news that a worker has ended may still be on its way, so only a claim that outlasts a round counts. */
@@ -409,10 +436,7 @@ public final class Tracker {
 
     /** Begins after a round, so that what has started before is not reported as absent. */
     void watch(Watchers.Watcher watcher, Supplier<WatchQueue> queue) {
-        execute(() -> {
-            exchange.wantWorkers();
-            exchange.afterRound(() -> oldNodes.afterAsking(() -> watchers.add(watcher, queue)));
-        });
+        execute(() -> afterRoundWithWorkers(() -> oldNodes.afterAsking(() -> watchers.add(watcher, queue))));
     }
 
     void request(Watchers.Watcher watcher, long elements) {
@@ -434,6 +458,12 @@ public final class Tracker {
         return winner.holder() != null
                 ? parts.cluster().self()
                 : winner.source().member();
+    }
+
+    /** The stamp of the registration that has a name; 0 for none. */
+    public long stampOf(String name) {
+        Claim winner = table.winnerOf(name);
+        return winner == null || !winner.isRegistration() ? 0 : winner.stamp();
     }
 
     /** Null unless a registration of this node has the name. */

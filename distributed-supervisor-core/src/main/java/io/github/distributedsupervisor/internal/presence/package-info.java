@@ -22,7 +22,8 @@
  *
  * <p>An update is <i>complete</i> if nothing waits behind it. It then has its sender's latest <i>round</i>, and echoes
  * that of the receiver. So when all nodes have echoed a round, they have this node's claims, and it has theirs. A
- * registration returns after such a round, and a watch begins after one. Neither waits for a silent node longer than 2 s.
+ * registration returns after such a round, and a watch begins after one. Neither waits for a silent node longer than 2 s,
+ * not counting the pauses of its own process.
  *
  * <p>Updates travel like the signals of streams. A node of 0.7.0 gets none, and {@code OldNodes} asks it for its workers each second.
  *

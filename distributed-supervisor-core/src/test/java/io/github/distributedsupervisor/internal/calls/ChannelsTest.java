@@ -126,6 +126,41 @@ class ChannelsTest {
     }
 
     @Test
+    void newRegistrationIsCalledAlthoughTheNodeOfTheOldOneIsSilent() {
+        network.registration = 1;
+        send("a");
+        network.accept("a");
+        network.newlySent();
+
+        registerOn("node-2");
+        send("b");
+
+        assertThat(network.newlySent()).containsExactly("node-2 b 0");
+    }
+
+    @Test
+    void openCallOfAnEndedRegistrationHoldsUpOnlyItsOwnSender() {
+        network.registration = 1;
+        send("a");
+        network.newlySent();
+        registerOn("node-2");
+        Pending ofOther = network.pending("c", PATIENCE);
+        ofOther.origin = "another thread";
+
+        send("b");
+        channels.send("room", ofOther);
+        assertThat(network.newlySent()).containsExactly("node-2 c 0");
+
+        network.reply("a", Reply.Refused.NOT_HERE);
+        assertThat(network.newlySent()).containsExactly("node-2 a 1", "node-2 b 2");
+    }
+
+    private void registerOn(String node) {
+        network.registration++;
+        network.search = name -> HandDrivenNetwork.completed(Whereabouts.Found.at(node));
+    }
+
+    @Test
     void doesNotSendALostMessageAgain() {
         send("a", "b", "c");
         long firstSession = network.sent.get(0).session();

@@ -32,6 +32,7 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
     final List<Sent> sent = new ArrayList<>();
     final Set<String> here = new HashSet<>();
     boolean databaseFails;
+    long registration;
     final Set<String> silent = new HashSet<>();
     /** With any of these, short leases may hold the children. */
     final Map<String, ShortLeases.Line> lines = new HashMap<>();
@@ -122,6 +123,11 @@ final class HandDrivenNetwork implements Channels.Wire, Whereabouts {
     @Override
     public ShortLeases.@Nullable Line lineTo(String node) {
         return lines.get(node);
+    }
+
+    @Override
+    public long registrationOf(String name) {
+        return registration;
     }
 
     @Override
