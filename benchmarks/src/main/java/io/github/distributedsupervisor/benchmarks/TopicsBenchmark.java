@@ -15,7 +15,7 @@ import java.util.List;
 public final class TopicsBenchmark {
 
     private static final int NODES = 2;
-    private static final List<Integer> SUBSCRIBERS_OF_A_NODE = List.of(1, 50, 500);
+    private static final List<Integer> SUBSCRIBERS_OF_A_NODE = List.of(1, 500);
 
     private TopicsBenchmark() {}
 
@@ -32,7 +32,7 @@ public final class TopicsBenchmark {
                     cluster.askAll(Command.SUBSCRIBE, subscribers - present);
                     cluster.ask(Command.PROBE, 0);
                 }
-                fanOut(own, pekko, NODES * subscribers, present == 0 ? 15 : 3, quick);
+                fanOut(own, pekko, NODES * subscribers, present == 0 ? 25 : 3, quick);
                 present = subscribers;
             }
             int topics = quick ? 1_000 : 10_000;
