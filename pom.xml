@@ -30,6 +30,7 @@
     <module>tests/multi-jvm-tests</module>
     <module>tests/container-tests</module>
     <module>examples/chat</module>
+    <module>examples/gateway</module>
   </modules>
 
   <properties>

@@ -26,7 +26,7 @@ public final class RegisteredCallsBenchmark {
         Figures ofPekko = new Figures();
         try (MeasuredCluster own = new MeasuredCluster(classPath, Kind.REGISTERED_OBJECTS, 2);
                 MeasuredCluster pekko = new MeasuredCluster(classPath, Kind.PEKKO_REGISTERED_ACTORS, 2)) {
-            for (int round = quick ? -1 : -30; round < (quick ? 1 : 11); round++) {
+            for (int round = quick ? -1 : -25; round < (quick ? 1 : 11); round++) {
                 double[] one = own.ask(Command.CALL, REMOTE);
                 double[] other = pekko.ask(Command.CALL, REMOTE);
                 for (int i = 0; round >= 0 && i < FIGURES.size(); i++) {

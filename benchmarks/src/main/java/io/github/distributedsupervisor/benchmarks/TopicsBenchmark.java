@@ -32,7 +32,7 @@ public final class TopicsBenchmark {
                     cluster.askAll(Command.SUBSCRIBE, subscribers - present);
                     cluster.ask(Command.PROBE, 0);
                 }
-                fanOut(own, pekko, NODES * subscribers, present == 0 ? 25 : 3, quick);
+                fanOut(own, pekko, NODES * subscribers, present == 0 ? 15 : 3, quick);
                 present = subscribers;
             }
             int topics = quick ? 1_000 : 10_000;
