@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.bridge;
 
+import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.util.Collection;
 import java.util.Collections;
@@ -111,7 +112,7 @@ public interface MessageTable {
 
     /** Empty for a name that no message can have. */
     static String typeOf(String receiver) {
-        return receiver.substring(0, Math.max(0, receiver.indexOf(':')));
+        return NamePart.typeOf(receiver);
     }
 
     static MessageBacklog sum(Collection<MessageBacklog> all) {

@@ -2,7 +2,6 @@ package io.github.distributedsupervisor.internal.placement;
 
 import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
-import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
 import io.github.distributedsupervisor.internal.cluster.ShortLeases;
@@ -11,6 +10,7 @@ import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.internal.transport.Announcement;
 import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.Comparator;
@@ -31,7 +31,7 @@ record DirectHosts(NodeContext context, ChildHost host, ChildTypes types) {
     @Nullable
     String choose(String name, boolean called) {
         NodeDirectory directory = context.directory();
-        String type = MessageTable.typeOf(name);
+        String type = NamePart.typeOf(name);
         ClusterView view = directory.view();
         Set<String> fit = fitAmong(view.members());
         StoredSpec spec = new StoredSpec(type, name, new byte[0], Restart.PERMANENT, Shutdown.infinity());
@@ -54,7 +54,7 @@ record DirectHosts(NodeContext context, ChildHost host, ChildTypes types) {
     @Nullable
     String preferredTo(String chosen, String name) {
         ClusterView view = context.directory().view();
-        Set<String> usual = view.nodesFor(MessageTable.typeOf(name), view.asker());
+        Set<String> usual = view.nodesFor(NamePart.typeOf(name), view.asker());
         return usual.contains(chosen)
                 ? null
                 : usual.stream().filter(this::mayReturn).findFirst().orElse(null);
