@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.internal.bridge.EventRows;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.KeyRows.First;
 import io.github.distributedsupervisor.internal.bridge.KeyRows.Scope;
+import io.github.distributedsupervisor.internal.bridge.KeyVariants;
 import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
@@ -272,6 +273,75 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
         assertThat(firstOfEachKey(unordered)).containsExactly(new First(1, next, false, false), other);
         table().discard(List.of(failed.id()));
         assertThat(firstOfEachKey(ORDERED)).containsExactly(new First(1, next, false, false), other);
+    }
+
+    private StoredMessage publishVariant(long variant) {
+        commit(new NewMessage("hook:events", 7, false, new byte[1], 1, null, variant));
+        List<StoredMessage> all = table().events().due("hook:events", Set.of(), true, 999);
+        return all.get(all.size() - 1);
+    }
+
+    private List<Long> mayBegin() {
+        return firstOfEachKey(ORDERED).stream()
+                .filter(row -> !row.follows())
+                .map(First::id)
+                .toList();
+    }
+
+    @Test
+    void unequalKeysWithOneHashHoldBackOnlyTheirOwnEvents() {
+        StoredMessage failed = publishVariant(5);
+        long behind = publishVariant(5).id();
+        assertThat(mayBegin()).containsExactly(failed.id());
+        StoredMessage other = publishVariant(6);
+        long last = publishVariant(6).id();
+        assertThat(mayBegin()).containsExactly(failed.id(), other.id());
+
+        putOff(failed, 50);
+        assertThat(mayBegin()).containsExactly(other.id());
+        assertThat(keys().behind("hook:events", failed.id(), 9)).isOne();
+        table().events().delete(List.of(other));
+        table().releaseDelayed(50);
+        assertThat(mayBegin()).containsExactly(failed.id(), last);
+        assertThat(firstOfEachKey(new Scope("hook:events", List.of(), 2)))
+                .extracting(First::id)
+                .containsExactly(failed.id(), behind, last);
+    }
+
+    /** An earlier release saves no variant, also between the events of this one. */
+    @Test
+    void anEventWithoutAVariantKeepsItsPlaceAmongAllKeysWithItsHash() {
+        StoredMessage first = publishVariant(5);
+        StoredMessage old = publishVariant(KeyVariants.ANY);
+        List<Long> later = List.of(publishVariant(6).id(), publishVariant(5).id());
+        assertThat(mayBegin()).containsExactly(first.id());
+
+        putOff(first, NEVER);
+        assertThat(mayBegin()).isEmpty();
+        table().discard(List.of(first.id()));
+        assertThat(mayBegin()).containsExactly(old.id());
+        putOff(old, 50);
+        assertThat(mayBegin()).isEmpty();
+        assertThat(keys().behind("hook:events", old.id(), 9)).isEqualTo(2);
+        table().discard(List.of(old.id()));
+        assertThat(mayBegin()).isEqualTo(later);
+    }
+
+    @Test
+    void theFailedEventsOfOneKeyAreFound() {
+        StoredMessage dead = publishVariant(5);
+        StoredMessage waiting = publishVariant(KeyVariants.ANY);
+        publishVariant(5);
+        putOff(dead, NEVER);
+        putOff(waiting, 50);
+        putOff(publish("hook:events", 2), 50);
+        putOff(publish("other:events", 1), 50);
+
+        assertThat(keys().failed("hook:events", 1, 0, 9))
+                .map(row -> List.of(row.event().id(), row.variant()))
+                .containsExactly(List.of(dead.id(), 5L), List.of(waiting.id(), KeyVariants.ANY));
+        assertThat(keys().failed("hook:events", 1, 0, 1)).hasSize(1);
+        assertThat(keys().failed("hook:events", 1, dead.id(), 9)).hasSize(1);
     }
 
     @Test

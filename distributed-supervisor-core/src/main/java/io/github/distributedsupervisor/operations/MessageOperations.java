@@ -69,6 +69,18 @@ public interface MessageOperations {
     FailedPage failed(@Nullable String type, @Nullable String cursor, int limit);
 
     /**
+     * Lists the failed events of one key page by page, the oldest first. This reads no event of another key.
+     *
+     * @param key the listener and the key
+     * @param cursor {@link FailedPage#next} of the page before; null for the first page
+     * @param limit from 1 to 1,000
+     * @return the page. An ordered key usually has one such event, which {@linkplain #heldBack holds back} the others
+     * @throws IllegalArgumentException if no event can have this key or tenant
+     * @since 0.8.0
+     */
+    FailedPage failedOf(EventKey key, @Nullable String cursor, int limit);
+
+    /**
      * Tells when failed messages will be tried again.
      *
      * @param page the messages
@@ -135,6 +147,26 @@ public interface MessageOperations {
      * @return their number
      */
     long discardAll(String type);
+
+    /**
+     * {@linkplain #repeat Retries} the failed events of one key now.
+     *
+     * @param key the listener and the key
+     * @return their number
+     * @throws IllegalArgumentException if no event can have this key or tenant
+     * @since 0.8.0
+     */
+    long repeatAll(EventKey key);
+
+    /**
+     * {@linkplain #discard Deletes} the failed events of one key. The events that they have held back stay, and are delivered.
+     *
+     * @param key the listener and the key
+     * @return their number
+     * @throws IllegalArgumentException if no event can have this key or tenant
+     * @since 0.8.0
+     */
+    long discardAll(EventKey key);
 
     /**
      * Gives a failed message all its attempts again, beginning now.

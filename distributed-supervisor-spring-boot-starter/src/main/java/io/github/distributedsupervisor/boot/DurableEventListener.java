@@ -111,9 +111,12 @@ public @interface DurableEventListener {
 
     /**
      * Gives the events with equal keys an order, and lets the keys take turns. It is evaluated on the thread of the
-     * publisher, which gets an {@link io.github.distributedsupervisor.exception.InvalidMessageException} if the result is null or has
-     * more than 1,000 characters. Keys are equal if their {@code toString()} is, so each part of a list or record needs
-     * one, and a set must be sorted.
+     * publisher, which gets an {@link io.github.distributedsupervisor.exception.InvalidMessageException} if the result or one of its
+     * parts is null, or if its text has more than 1,000 characters or half of a surrogate pair.
+     *
+     * <p>A list such as {@code {#event.tenant, #event.endpoint}}, a map or a record with the generated {@code toString()} is compared part
+     * by part. Any other value is compared by its {@code toString()}, so it needs one, and a set must be sorted. An event with a
+     * {@linkplain io.github.distributedsupervisor.DurableEvents#named name} is compared only by the text of its whole key.
      *
      * @return an expression such as {@code #event.endpoint}, in which {@code #event} is the parameter; by default events
      *     have no key

@@ -53,13 +53,13 @@ public interface DurableListener {
 
     /** An event that a listener has selected. Its key is null if the listener has none. */
     record Selected(
-            String listener, Method method, @Nullable String key) {}
+            String listener, Method method, @Nullable KeyText key) {}
 
     /** Saves an event for a listener, by the rules for sending a message. */
     interface Publisher {
 
         /** Saves an event. Its key is null if the listener has none. */
-        void publish(String listener, Method method, Object event, @Nullable String key);
+        void publish(String listener, Method method, Object event, @Nullable KeyText key);
 
         /** Enables {@code supervisor.events()}. */
         void selectWith(Selection selection);

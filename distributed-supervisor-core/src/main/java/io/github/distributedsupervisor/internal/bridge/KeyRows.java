@@ -39,8 +39,14 @@ public interface KeyRows {
      *
      * @param follows whether an earlier event of its key waits for a retry. In an order, a dead letter and an event
      *     under a former name count too. It must be of the same snapshot as the row
+     * @param variant {@link KeyVariants#ANY} unless several keys share this hash. Each of them then has its own first events
      */
-    record First(long key, long id, boolean hasFailed, boolean follows) {}
+    record First(long key, long id, boolean hasFailed, boolean follows, long variant) {
+
+        public First(long key, long id, boolean hasFailed, boolean follows) {
+            this(key, id, hasFailed, follows, KeyVariants.ANY);
+        }
+    }
 
     /**
      * The first events of neighbouring keys, by key and id.
@@ -90,6 +96,12 @@ public interface KeyRows {
 
     /** Gives some due events without a key their ids as keys, so that they wait for no other. Returns whether there was one. */
     boolean adopt(String receiver);
+
+    /** The beginning of an event, and the {@linkplain KeyVariants variant} of its key. */
+    record Failed(StoredMessage event, long variant) {}
+
+    /** The events of a key that wait for a retry or an operator, with the lowest ids above an id. */
+    List<Failed> failed(String receiver, long key, long after, int limit);
 
     /** Counts the due events that follow an event in its key, up to a limit. */
     int behind(String receiver, long id, int limit);

@@ -29,6 +29,7 @@ public interface MessageTable {
      *
      * @param key see {@link KeyRows#hashOf}
      * @param name see {@link NameRules#stored}; null for none
+     * @param variant see {@link KeyVariants}. An event with a name has none
      */
     @SuppressWarnings("ArrayRecordComponent") // messages are not compared
     record NewMessage(
@@ -37,7 +38,13 @@ public interface MessageTable {
             boolean delayed,
             byte[] content,
             long key,
-            @Nullable String name) {
+            @Nullable String name,
+            long variant) {
+
+        public NewMessage(
+                String receiver, long dueSince, boolean delayed, byte[] content, long key, @Nullable String name) {
+            this(receiver, dueSince, delayed, content, key, name, KeyVariants.ANY);
+        }
 
         public NewMessage(String receiver, long dueSince, boolean delayed, byte[] content, long key) {
             this(receiver, dueSince, delayed, content, key, null);

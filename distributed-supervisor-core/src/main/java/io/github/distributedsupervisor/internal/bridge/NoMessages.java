@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.bridge;
 
+import io.github.distributedsupervisor.operations.EventKey;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
@@ -86,6 +87,21 @@ public enum NoMessages implements MessageOperations {
 
     @Override
     public long discardAll(String type) {
+        return 0;
+    }
+
+    @Override
+    public FailedPage failedOf(EventKey key, @Nullable String cursor, int limit) {
+        return new FailedPage(List.of(), null);
+    }
+
+    @Override
+    public long repeatAll(EventKey key) {
+        return 0;
+    }
+
+    @Override
+    public long discardAll(EventKey key) {
         return 0;
     }
 

@@ -11,6 +11,8 @@ import io.github.distributedsupervisor.internal.calls.TenantScope;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Tenants;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Portions;
+import io.github.distributedsupervisor.operations.EventKey;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -188,11 +191,23 @@ public record DefaultMessages(
 
     @Override
     public FailedPage failed(@Nullable String type, @Nullable String cursor, int limit) {
+        return pageOf(cursor, limit, after -> failedRows(type, after, limit + 1));
+    }
+
+    @Override
+    public FailedPage failedOf(EventKey key, @Nullable String cursor, int limit) {
+        FailuresOfKey failures = new FailuresOfKey(parts, key);
+        return pageOf(cursor, limit, after -> ask(() -> failures.after(after.id(), limit + 1), List.of()));
+    }
+
+    /** @param rowsAfter returns one row more than the limit, if there is one */
+    private FailedPage pageOf(
+            @Nullable String cursor, int limit, Function<MessageTable.Position, List<StoredMessage>> rowsAfter) {
         if (limit < 1 || limit > MOST_AT_ONCE) {
             throw new IllegalArgumentException("limit must be from 1 to " + MOST_AT_ONCE + ", but is " + limit);
         }
         MessageTable.Position after = cursor == null ? MessageTable.Position.FIRST : positionOf(cursor);
-        List<StoredMessage> rows = failedRows(type, after, limit + 1);
+        List<StoredMessage> rows = rowsAfter.apply(after);
         MessageTable.Position last = rows.size() > limit ? MessageTable.Position.of(rows.get(limit - 1)) : null;
         return new FailedPage(
                 rows.stream().limit(limit).map(this::describe).toList(),
@@ -287,6 +302,31 @@ public record DefaultMessages(
         // messages that have only waited for a node with their type are sound once there is one
         boolean receives = parts.types().knows(type) ? parts.types().receivers().contains(type) : isOnNodes.test(type);
         return changeAll(type, !receives, parts.table()::discard);
+    }
+
+    @Override
+    public long repeatAll(EventKey key) {
+        return changeAll(key, parts.table()::repeat);
+    }
+
+    @Override
+    public long discardAll(EventKey key) {
+        return changeAll(key, parts.table()::discard);
+    }
+
+    /** Reads all ids first, because the next event of the key may fail as soon as this one is gone. */
+    private long changeAll(EventKey key, ToIntFunction<List<Long>> statement) {
+        FailuresOfKey failures = new FailuresOfKey(parts, key);
+        List<Long> ids = new ArrayList<>();
+        List<StoredMessage> rows;
+        do {
+            long after = ids.isEmpty() ? 0 : ids.get(ids.size() - 1);
+            rows = ask(() -> failures.after(after, MOST_AT_ONCE), List.of());
+            rows.forEach(row -> ids.add(row.id()));
+        } while (rows.size() == MOST_AT_ONCE);
+        return Portions.split(ids, MOST_AT_ONCE).stream()
+                .mapToLong(some -> change(some, statement))
+                .sum();
     }
 
     /** Goes by the ids, so a message that fails again at once is not taken twice. */

@@ -2,12 +2,14 @@ package io.github.distributedsupervisor.internal.delivery;
 
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.KeyRows.First;
+import io.github.distributedsupervisor.internal.bridge.KeyVariants;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Chooses the events of one read among the first ones of the keys that it is offered. It has no clock and no table. */
 final class KeyChoice {
@@ -57,12 +59,11 @@ final class KeyChoice {
         if (wasOffered(key)) {
             return;
         }
-        int room = perKey - busy.getOrDefault(key, 0);
         boolean takesRetries = withRetries && needsRetries();
         boolean hasLeft = false;
         List<Pick> turn = new ArrayList<>(1);
         for (First row : first) {
-            if (turn.size() < room && !need.known().containsKey(row.id()) && !(ordered && row.follows())) {
+            if (!need.known().containsKey(row.id()) && !(ordered && row.follows()) && hasRoom(row, first, turn)) {
                 // the next event of a failing key will probably fail too
                 boolean isRetry = row.hasFailed() || row.follows();
                 if (isRetry ? takesRetries : !isFull()) {
@@ -81,6 +82,19 @@ final class KeyChoice {
             retryTurns += turn.get(0).isRetry() ? 1 : 0;
             untriedTurns += turn.get(0).isRetry() ? 0 : 1;
         }
+    }
+
+    /** What runs or is chosen under a hash counts against each key with that hash, unless it is known to be of another. */
+    private boolean hasRoom(First row, List<First> first, List<Pick> turn) {
+        long taken = (long) busy.getOrDefault(row.key(), 0) + turn.size();
+        if (row.variant() != KeyVariants.ANY) {
+            Set<Long> chosen = turn.stream().map(Pick::id).collect(Collectors.toSet());
+            taken -= first.stream()
+                    .filter(other -> !KeyVariants.mayBeEqual(row.variant(), other.variant()))
+                    .filter(other -> need.known().containsKey(other.id()) || chosen.contains(other.id()))
+                    .count();
+        }
+        return taken < perKey;
     }
 
     /** Whether it has left out a retry since the last call. */

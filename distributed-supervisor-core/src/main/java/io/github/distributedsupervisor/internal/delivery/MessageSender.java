@@ -10,6 +10,8 @@ import io.github.distributedsupervisor.exception.UnknownChildTypeException;
 import io.github.distributedsupervisor.internal.bridge.ApplicationThread;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.KeyText;
+import io.github.distributedsupervisor.internal.bridge.KeyVariants;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.NameRules;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
@@ -187,7 +189,7 @@ public record MessageSender(
     }
 
     @Override
-    public void publish(String listener, Method method, Object event, @Nullable String key) {
+    public void publish(String listener, Method method, Object event, @Nullable KeyText key) {
         publish(new DurableListener.Selected(listener, method, key), event, null);
     }
 
@@ -199,17 +201,17 @@ public record MessageSender(
                 new Object[] {event},
                 null,
                 Map.of(MessageContent.PUBLISHER, owner()),
-                to.key() == null ? KeyRows.NONE : keyOf(to),
+                to.key(),
                 with);
     }
 
-    private long keyOf(DurableListener.Selected event) {
-        long plain = KeyRows.hashOf(Objects.requireNonNull(event.key()));
+    private long hashOf(KeyText key, String receiver) {
+        long plain = KeyRows.hashOf(key.text());
         Tenants tenants = parts.contexts().tenants();
         if (!tenants.exist() || tenants.upgrade.isPending()) {
             return plain;
         }
-        String tenant = parts.contexts().currentTenant(event.listener());
+        String tenant = parts.contexts().currentTenant(MessageTable.typeOf(receiver));
         return KeyRows.ofTenant(plain, tenant == null ? null : tenants.textOf(tenant));
     }
 
@@ -259,7 +261,7 @@ public record MessageSender(
         if (TenantNames.isShortened(receiver)) {
             headers.put(MessageContent.RECEIVER, plain);
         }
-        send(receiver, method, arguments, onlyFor(address, creates), headers, KeyRows.NONE, null);
+        send(receiver, method, arguments, onlyFor(address, creates), headers, null, null);
     }
 
     @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
@@ -324,8 +326,9 @@ public record MessageSender(
             @Nullable Object[] arguments,
             @Nullable UUID onlyFor,
             Map<String, String> origin,
-            long key,
+            @Nullable KeyText key,
             @Nullable Publication with) {
+        long hash = key == null ? KeyRows.NONE : hashOf(key, receiver);
         String signature = ChildMethods.signatureOf(method);
         if (method.getReturnType() != void.class) {
             throw new IllegalArgumentException(
@@ -357,8 +360,9 @@ public record MessageSender(
                             rows.dueAfter(delay),
                             !delay.isZero(),
                             new MessageContent(UUID.randomUUID(), signature, headers, encoded, onlyFor).toBytes(),
-                            key,
-                            rows.name),
+                            hash,
+                            rows.name,
+                            key == null || rows.name != null ? KeyVariants.ANY : key.variant()),
                     onlyFor == null);
             if (with == null) {
                 rows.insert();

@@ -63,7 +63,7 @@ final class TenantKeyRows implements KeyRows {
     private static List<First> shown(List<First> stored, long shift) {
         return stored.stream()
                 .filter(row -> isShown(row.key(), shift))
-                .map(row -> new First(row.key() - shift, row.id(), row.hasFailed(), row.follows()))
+                .map(row -> new First(row.key() - shift, row.id(), row.hasFailed(), row.follows(), row.variant()))
                 .toList();
     }
 
@@ -112,14 +112,14 @@ final class TenantKeyRows implements KeyRows {
                 rows.replaceKeys(some.stream()
                         .collect(Collectors.toMap(
                                 each -> each.event().id(),
-                                each -> KeyRows.ofTenant(each.key(), tenantOf(each.event())))));
+                                each -> KeyRows.ofTenant(each.key(), tenantOf(each.event(), table, tenants)))));
             }
         }
         mayHavePlainKeys = false;
     }
 
     /** An event whose tenant cannot be read fails in its attempt, and must not hold up the others here. */
-    private @Nullable String tenantOf(StoredMessage event) {
+    static @Nullable String tenantOf(StoredMessage event, MessageTable table, Tenants tenants) {
         Map<String, String> headers = MessageContent.headersOf(event);
         if (headers == null) {
             headers = table.complete(event).map(MessageContent::headersOf).orElse(Map.of());
@@ -148,6 +148,11 @@ final class TenantKeyRows implements KeyRows {
     @Override
     public void replaceKeys(Map<Long, Long> keys) {
         rows.replaceKeys(keys);
+    }
+
+    @Override
+    public List<Failed> failed(String receiver, long key, long after, int limit) {
+        return rows.failed(receiver, key, after, limit);
     }
 
     @Override

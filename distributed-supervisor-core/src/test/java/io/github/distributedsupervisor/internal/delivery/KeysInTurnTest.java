@@ -94,6 +94,11 @@ class KeysInTurnTest {
         }
 
         @Override
+        public List<Failed> failed(String receiver, long key, long after, int limit) {
+            throw new UnsupportedOperationException("only operators ask");
+        }
+
+        @Override
         public int behind(String receiver, long id, int limit) {
             throw new UnsupportedOperationException("only operators ask");
         }

@@ -190,6 +190,8 @@ final class Console implements InitializingBean, DisposableBean {
                         "backlog",
                         text(request, "supervisor"),
                         text(request, "type"),
+                        text(request, "key"),
+                        text(request, "tenant"),
                         text(request, "after")));
             case "forecast" -> tell("nodes", request);
             default -> found(null);
@@ -205,6 +207,15 @@ final class Console implements InitializingBean, DisposableBean {
                         topic + "s",
                         required(request, "name"),
                         required(request, "action"),
+                        text(request, "supervisor"),
+                        SecurityContext.NONE));
+            case "event-key" ->
+                found(endpoint.actOnNode(
+                        "message-types",
+                        required(request, "name"),
+                        required(request, "action"),
+                        required(request, "key"),
+                        text(request, "tenant"),
                         text(request, "supervisor"),
                         SecurityContext.NONE));
             default -> found(null);

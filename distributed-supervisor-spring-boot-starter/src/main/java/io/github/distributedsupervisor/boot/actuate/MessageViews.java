@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.actuate;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.internal.bridge.NoMessages;
+import io.github.distributedsupervisor.operations.EventKey;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.FailedPage;
 import io.github.distributedsupervisor.operations.MessageBacklog;
@@ -100,14 +101,31 @@ final class MessageViews {
         return Objects.requireNonNullElse(supervisor.operations().messages(), NoMessages.INSTANCE);
     }
 
-    /** The type and the cursor select the failed messages. */
-    static Backlog backlogOf(DistributedSupervisor supervisor, @Nullable String type, @Nullable String after) {
+    /**
+     * Returns the key that the parameters of a request name; null if they name none.
+     *
+     * @throws IllegalArgumentException if one is missing that another needs
+     */
+    static @Nullable EventKey keyOf(@Nullable String type, @Nullable String key, @Nullable String tenant) {
+        if (key == null && tenant == null) {
+            return null;
+        }
+        if (key == null || type == null) {
+            throw new IllegalArgumentException(
+                    key == null ? "'tenant' needs a 'key'" : "'key' needs the name of its listener in 'type'");
+        }
+        return new EventKey(type, key, tenant);
+    }
+
+    /** The type, the key and the cursor select the failed messages. */
+    static Backlog backlogOf(
+            DistributedSupervisor supervisor, @Nullable String type, @Nullable EventKey key, @Nullable String after) {
         MessageOperations messages = operationsOf(supervisor);
         Map<String, Long> retrying = messages.retryingByType();
         List<OfType> types = messages.backlogByType().stream()
                 .map(each -> OfType.of(each, retrying))
                 .toList();
-        FailedPage page = messages.failed(type, after, LISTED);
+        FailedPage page = key == null ? messages.failed(type, after, LISTED) : messages.failedOf(key, after, LISTED);
         return new Backlog(
                 types.stream().mapToLong(OfType::due).sum(),
                 types.stream().mapToLong(OfType::retrying).sum(),
@@ -145,6 +163,16 @@ final class MessageViews {
                 change.accept(type);
             }
             return known;
+        };
+    }
+
+    /** The result tells whether the key had a failed event. */
+    static BooleanSupplier actionOnKey(DistributedSupervisor supervisor, EventKey key, String action) {
+        MessageOperations messages = operationsOf(supervisor);
+        return switch (action) {
+            case "repeat" -> () -> messages.repeatAll(key) > 0;
+            case "discard" -> () -> messages.discardAll(key) > 0;
+            default -> throw new IllegalArgumentException("with a 'key', 'action' is to be repeat or discard");
         };
     }
 

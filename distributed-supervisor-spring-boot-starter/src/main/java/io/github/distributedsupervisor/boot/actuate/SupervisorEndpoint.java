@@ -16,6 +16,7 @@ import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.operations.ChildQuery;
+import io.github.distributedsupervisor.operations.EventKey;
 import io.github.distributedsupervisor.operations.HistoryEvent;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.operations.SpecDifference;
@@ -250,13 +251,19 @@ public final class SupervisorEndpoint {
      */
     @ReadOperation
     public @Nullable Object about(@Selector String topic, @Selector String subject, @Nullable String supervisor) {
-        return about(topic, subject, supervisor, null, null);
+        return about(topic, subject, supervisor, null, null, null, null);
     }
 
-    /** The type selects failed messages, and the cursor continues them or the registrations. */
+    /** The type, the key and its tenant select failed messages, and the cursor continues them or the registrations. */
     @Nullable
     Object about(
-            String topic, String subject, @Nullable String supervisor, @Nullable String type, @Nullable String after) {
+            String topic,
+            String subject,
+            @Nullable String supervisor,
+            @Nullable String type,
+            @Nullable String key,
+            @Nullable String tenant,
+            @Nullable String after) {
         refuseParameters("topic", "subject");
         DistributedSupervisor found = supervisors.find(supervisor);
         if (found == null) {
@@ -276,7 +283,10 @@ public final class SupervisorEndpoint {
                     subject.equals("differences") ? found.operations().differences() : null;
                 case "children" -> subject.equals("stuck") ? Stuck.allOf(found.operations()) : null;
                 case "topics" -> subject.equals("counts") ? found.operations().topics() : null;
-                case "messages" -> subject.equals("backlog") ? MessageViews.backlogOf(found, type, after) : null;
+                case "messages" ->
+                    subject.equals("backlog")
+                            ? MessageViews.backlogOf(found, type, MessageViews.keyOf(type, key, tenant), after)
+                            : null;
                 case "registrations" ->
                     Registrations.of(found.operations(), subject.equals("all") ? "" : subject, after, 100);
                 case "nodes" ->
@@ -407,6 +417,18 @@ public final class SupervisorEndpoint {
             String action,
             @Nullable String supervisor,
             SecurityContext security) {
+        return actOnNode(topic, node, action, null, null, supervisor, security);
+    }
+
+    /** The key and its tenant narrow an action on a type of messages. */
+    WebEndpointResponse<Outcome> actOnNode(
+            String topic,
+            String node,
+            String action,
+            @Nullable String key,
+            @Nullable String tenant,
+            @Nullable String supervisor,
+            SecurityContext security) {
         refuseParameters("topic", "node");
         String foreign = requests.crossSiteProblem();
         if (foreign != null) {
@@ -418,8 +440,16 @@ public final class SupervisorEndpoint {
         }
         if (found != null && topic.equals("message-types")) {
             try {
-                return outcome(
-                        found, security, action, "messages to " + node, MessageViews.actionOnType(found, node, action));
+                EventKey ofKey = MessageViews.keyOf(node, key, tenant);
+                WebEndpointResponse<Outcome> outcome = ofKey == null
+                        ? attempt(found, action, "messages to " + node, MessageViews.actionOnType(found, node, action))
+                        : attempt(
+                                found,
+                                action,
+                                "failed events to " + node + " with the key " + key,
+                                MessageViews.actionOnKey(found, ofKey, action));
+                audit(found, security, outcome, tenant);
+                return outcome;
             } catch (IllegalArgumentException e) {
                 throw invalid(e);
             }

@@ -35,8 +35,22 @@ final class SupervisorWebExtension {
             @Nullable String type,
             @Nullable String after,
             @Nullable String id,
+            @Nullable String key,
             @Nullable String tenant) {
-        return endpoint.about(topic, TypedNames.nameOf(subject, id, tenant), supervisor, type, after);
+        String name = topic.equals("messages") ? subject : TypedNames.nameOf(subject, id, tenant);
+        return endpoint.about(topic, name, supervisor, type, key, tenant, after);
+    }
+
+    @WriteOperation
+    WebEndpointResponse<Outcome> actOnNode(
+            @Selector String topic,
+            @Selector String node,
+            String action,
+            @Nullable String supervisor,
+            @Nullable String key,
+            @Nullable String tenant,
+            SecurityContext security) {
+        return endpoint.actOnNode(topic, node, action, key, tenant, supervisor, security);
     }
 
     @ReadOperation

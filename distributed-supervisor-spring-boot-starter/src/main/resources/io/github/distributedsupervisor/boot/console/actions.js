@@ -13,8 +13,8 @@ const OPPOSITES = { resume: 'pause', undrain: 'drain', release: 'restart' };
 /**
  * The button for an action, or null if the console is read-only.
  *
- * @param kind child, node, message or message-type
- * @param target has a `name`, and an `id` unless it is a child
+ * @param kind child, node, message, message-type or event-key
+ * @param target has a `name`, and an `id` unless it is a child. Its `parameters` are sent with the action
  * @param about completes the label for screen readers
  */
 export function actionButton(kind, action, target, about) {
@@ -44,7 +44,7 @@ async function change(kind, action, target) {
     return;
   }
   try {
-    await act(kind, { name: kind === 'child' ? target.name : target.id, action, ...choice, schedule: target.schedule });
+    await act(kind, { name: kind === 'child' ? target.name : target.id, action, ...choice, ...target.parameters, schedule: target.schedule });
     if (action === 'terminate' || asksTenant) { // the name is gone
       go({ child: '' });
     }

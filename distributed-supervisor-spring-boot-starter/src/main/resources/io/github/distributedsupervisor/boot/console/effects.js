@@ -40,6 +40,10 @@ export const EFFECTS = {
     repeat: effect('Retry', 'It gets all its attempts again, beginning now.', '# is retried.'),
     discard: effect('Discard', 'It is deleted and never takes effect. The later messages of its receiver go on.', '# is discarded.', true),
   },
+  'event-key': {
+    repeat: effect('Retry this key', 'Its failed events get their attempts again, beginning now.', '# gets its failed events again.'),
+    discard: effect('Discard for this key', 'Its failed events are deleted and never take effect. The events that they hold back are delivered.', '# is rid of its failed events.', true),
+  },
   'message-type': {
     pause: effect('Pause', 'No node delivers its messages or events until you resume it, even after a restart. They can still be sent, and calls go on.', '# is paused.'),
     resume: effect('Resume', 'What has waited is delivered.', '# is resumed.'),

@@ -4,7 +4,7 @@ import { count, due, number, span } from './format.js';
 import { childLink, nameText } from './names.js';
 import { fact, panel, select } from './parts.js';
 import { listFailed, listed } from './sources.js';
-import { backlogOf } from './statuses.js';
+import { backlogOf, kindOf } from './statuses.js';
 
 const STATUSES = {
   RETRYING: ['warn', 'is going to be retried'],
@@ -18,12 +18,19 @@ export const MOST_HELD = 1000;
 /** Lists the failed messages and events, page by page. */
 export function showMessages(model) {
   const { types = [], failed = [], next } = model.messages.value ?? {};
-  const { type, cursors } = listed;
+  const { type, key, tenant, cursors } = listed;
+  const field = (name, label) => make('input', {
+    id: `failed-${name}`, type: 'search', placeholder: label, 'aria-label': `${label} of the failed events`, autocomplete: 'off', spellcheck: 'false',
+    'data-key': `${name} of ${type}`, onchange: (event) => listFailed({ [name]: event.target.value }),
+  });
+  const ofKey = { id: type, name: `The key ${key} of ${type}`, parameters: { key, tenant } };
   const turn = (id, label, disabled, to) =>
-    make('button', { id, type: 'button', 'aria-label': `${label} failed messages`, disabled, onclick: () => listFailed(type, to) }, label);
+    make('button', { id, type: 'button', 'aria-label': `${label} failed messages`, disabled, onclick: () => listFailed({ cursors: to }) }, label);
   panel('messages', model, [model.messages], (failed.length > 0 || type !== '' || cursors.length > 0) && [
     make('div', { class: 'bar' },
-      select('failed-type', 'Type of the failed messages', [['', 'All types'], ...types.map((each) => [each.type, each.type])], type, (chosen) => listFailed(chosen, [])),
+      select('failed-type', 'Type of the failed messages', [['', 'All types'], ...types.map((each) => [each.type, each.type])], type, (chosen) => listFailed({ type: chosen, key: '', tenant: '' })),
+      type !== '' && kindOf(type, model) === 'LISTENER' && [field('key', 'Key'), model.about.value?.tenants && field('tenant', 'Tenant')],
+      key !== '' && failed.length > 0 && ['repeat', 'discard'].map((action) => actionButton('event-key', action, ofKey)),
       turn('failed-previous', 'Previous', cursors.length === 0, cursors.slice(0, -1)),
       turn('failed-next', 'Next', !next, [...cursors, next])),
     failed.length === 0 ? make('p', { class: 'none' }, 'No failed message is on this page.')

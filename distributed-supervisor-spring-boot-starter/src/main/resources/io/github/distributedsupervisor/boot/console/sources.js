@@ -9,11 +9,12 @@ const EVENTS = 80;
 
 let census = null;
 
-/** The type of the listed failed messages, and the cursors of the pages up to the one that is shown. */
-export let listed = { type: '', cursors: [] };
+/** The type, key and tenant of the listed failed messages, and the cursors of the pages up to the one that is shown. */
+export let listed = { type: '', key: '', tenant: '', cursors: [] };
 
-export function listFailed(type, cursors) {
-  listed = { type, cursors };
+/** Changes some of these, and begins at the first page unless the change has cursors. */
+export function listFailed(change) {
+  listed = { ...listed, cursors: [], ...change };
   follow();
 }
 
@@ -59,7 +60,7 @@ const SOURCES = {
   work: { every: 2000, load: plain('work'), subject: isMember },
   messages: {
     every: 3000,
-    load: plain('messages', () => ({ type: listed.type, after: listed.cursors.at(-1) })),
+    load: plain('messages', () => ({ type: listed.type, key: listed.key, tenant: listed.key && listed.tenant, after: listed.cursors.at(-1) })),
     subject: () => isMember() && JSON.stringify(listed),
     keeps: true,
   },

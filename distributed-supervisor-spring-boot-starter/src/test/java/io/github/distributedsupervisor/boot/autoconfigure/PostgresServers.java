@@ -12,14 +12,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.FileSystemUtils;
 
 /** A PostgreSQL of one test on the loopback address, with a replica and a PgBouncer if it asks for them. */
-final class PostgresServers implements AutoCloseable {
+public final class PostgresServers implements AutoCloseable {
 
     final int port = Shell.freePort();
     final int replicaPort = Shell.freePort();
     private final Path folder;
     private final Thread hook = new Thread(this::stop);
 
-    PostgresServers() {
+    public PostgresServers() {
         try {
             folder = Files.setPosixFilePermissions(
                     Files.createTempDirectory("postgresql"), PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -49,9 +49,14 @@ final class PostgresServers implements AutoCloseable {
                 + options + "'");
     }
 
-    void restart(String options) {
+    public void restart(String options) {
         run("pg_ctl -D primary -m fast -w stop");
         start("primary", port, options);
+    }
+
+    /** The URL of the first database, whose user is {@code postgres}. */
+    public String url() {
+        return admin("postgres").url();
     }
 
     TestDatabase admin(String name) {

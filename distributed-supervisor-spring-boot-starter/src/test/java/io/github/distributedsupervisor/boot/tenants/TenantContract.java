@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.exception.InvalidNameException;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.exception.RequestKeyException;
 import io.github.distributedsupervisor.operations.ChildQuery;
+import io.github.distributedsupervisor.operations.EventKey;
 import io.github.distributedsupervisor.operations.FailedMessage;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import io.github.distributedsupervisor.test.TestSupervisor;
@@ -264,7 +265,20 @@ abstract class TenantContract {
 
         eventually(() -> assertThat(seenBy(id)).isEqualTo(ofBeta));
 
+        MessageOperations messages = supervisor.operations().messages();
+        EventKey key = EventKey.of("letters", id);
+        eventually(() -> assertThat(
+                        messages.failedOf(key.ofTenant("acme"), null, 9).messages())
+                .hasSize(1));
+        eventually(() -> assertThat(
+                        as("acme", () -> messages.failedOf(key, null, 9).messages()))
+                .hasSize(1));
+        assertThat(messages.discardAll(key)).isZero();
+        assertThat(as("beta", () -> messages.discardAll(key))).isZero();
+        assertThat(as("beta", () -> messages.discardAll(key.ofTenant("acme")))).isZero();
+
         Crm.UNREACHABLE.remove("acme/" + id);
+        messages.repeatAll(key.ofTenant("acme"));
         eventually(() -> {
             as("acme", () -> supervisor.operations().messages().repeatAll("letters"));
             assertThat(seenBy(id)).hasSize(22).endsWith("first for acme", "second for acme");

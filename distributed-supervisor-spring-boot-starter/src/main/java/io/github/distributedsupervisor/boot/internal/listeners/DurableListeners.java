@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetu
 import io.github.distributedsupervisor.boot.internal.setup.SupervisorProperties;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
 import io.github.distributedsupervisor.internal.bridge.DurableListener;
+import io.github.distributedsupervisor.internal.bridge.KeyText;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.delivery.ListenerType;
 import io.github.distributedsupervisor.internal.support.LogText;
@@ -190,7 +191,7 @@ public final class DurableListeners
         for (KnownListeners.Known each : known.of(event)) {
             String name = each.listener().annotation().value();
             each.listener().eventPackage().ifPresent(publisher(name)::allow);
-            String key = keyOf(each.listener())
+            KeyText key = keyOf(each.listener())
                     .map(expression -> expression.of(event))
                     .orElse(null);
             selected.add(new DurableListener.Selected(name, each.method(), key));
@@ -265,7 +266,7 @@ public final class DurableListeners
 
     private void save(BeanListener listener, Method method, Object event) {
         String name = listener.annotation().value();
-        String key = keyOf(listener).map(expression -> expression.of(event)).orElse(null);
+        KeyText key = keyOf(listener).map(expression -> expression.of(event)).orElse(null);
         publisher(name).publish(name, method, event, key);
     }
 

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.boot.internal.listeners;
 
 import io.github.distributedsupervisor.boot.internal.setup.InvalidSupervisorSetupException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.internal.bridge.KeyText;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -19,6 +20,7 @@ import org.springframework.expression.ExpressionException;
 import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.CompoundExpression;
 import org.springframework.expression.spel.ast.Indexer;
+import org.springframework.expression.spel.ast.InlineList;
 import org.springframework.expression.spel.ast.InlineMap;
 import org.springframework.expression.spel.ast.MethodReference;
 import org.springframework.expression.spel.ast.Projection;
@@ -140,7 +142,7 @@ final class KeyExpression {
     }
 
     /** Returns the key of an event. */
-    String of(Object event) {
+    KeyText of(Object event) {
         StandardEvaluationContext context = new StandardEvaluationContext(event);
         shared.applyDelegatesTo(context);
         variables.forEach(name -> context.setVariable(name, event));
@@ -156,9 +158,10 @@ final class KeyExpression {
         KeyText.flawOf(value).ifPresent(flaw -> {
             throw unusable("contains " + flaw, null);
         });
-        String key = value instanceof Enum<?> constant ? constant.name() : value.toString();
-        if (key.length() > LONGEST) {
-            throw unusable("has " + key.length() + " characters. Use an id with at most " + LONGEST, null);
+        SpelNode root = expression.getAST();
+        KeyText key = KeyText.of(value, root instanceof InlineList || root instanceof InlineMap);
+        if (key.text().length() > LONGEST) {
+            throw unusable("has " + key.text().length() + " characters. Use an id with at most " + LONGEST, null);
         }
         return key;
     }

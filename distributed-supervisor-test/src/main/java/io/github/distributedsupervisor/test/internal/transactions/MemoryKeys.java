@@ -55,6 +55,11 @@ record MemoryKeys(Supplier<MessageRows> rows) implements KeyRows {
     }
 
     @Override
+    public List<Failed> failed(String receiver, long key, long after, int limit) {
+        return rows.get().failedOfKey(receiver, key, after, limit);
+    }
+
+    @Override
     public int behind(String receiver, long id, int limit) {
         return rows.get().behind(receiver, id, limit);
     }

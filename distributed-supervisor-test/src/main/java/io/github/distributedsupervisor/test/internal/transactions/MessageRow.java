@@ -20,6 +20,7 @@ record MessageRow(
         StoredMessage message,
         boolean delayed,
         long key,
+        long variant,
         @Nullable String name,
         boolean spared,
         @Nullable String origin) {
@@ -36,7 +37,8 @@ record MessageRow(
 
     static MessageRow of(long id, NewMessage sent) {
         StoredMessage message = new StoredMessage(id, sent.receiver(), sent.dueSince(), sent.content(), null);
-        return new MessageRow(message, sent.delayed(), sent.key(), sent.name(), false, originOf(message));
+        return new MessageRow(
+                message, sent.delayed(), sent.key(), sent.variant(), sent.name(), false, originOf(message));
     }
 
     private static @Nullable String originOf(StoredMessage message) {
@@ -113,22 +115,22 @@ record MessageRow(
     }
 
     private MessageRow with(StoredMessage other) {
-        return new MessageRow(other, delayed, key, name, spared, origin);
+        return new MessageRow(other, delayed, key, variant, name, spared, origin);
     }
 
     MessageRow withDelay(boolean waits) {
-        return new MessageRow(message, waits, key, name, spared, origin);
+        return new MessageRow(message, waits, key, variant, name, spared, origin);
     }
 
     MessageRow withKey(long other) {
-        return new MessageRow(message, delayed, other, name, spared, origin);
+        return new MessageRow(message, delayed, other, variant, name, spared, origin);
     }
 
     MessageRow withoutName() {
-        return new MessageRow(message, delayed, key, null, false, origin);
+        return new MessageRow(message, delayed, key, variant, null, false, origin);
     }
 
     MessageRow asSpared() {
-        return new MessageRow(message, delayed, key, name, true, origin);
+        return new MessageRow(message, delayed, key, variant, name, true, origin);
     }
 }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.test.internal.transactions;
 
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.KeyVariants;
 import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
@@ -238,7 +239,13 @@ public final class MessageRows {
                 .sorted()
                 .distinct()
                 .toList()) {
-            long holder = firstHolder(scope, key);
+            if (ofKey(keysOfDue.of(scope.receiver()), key, 0)
+                    .limit(1)
+                    .anyMatch(row -> row.variant() != KeyVariants.ANY)) {
+                first.addAll(firstOfVariants(scope, key));
+                continue;
+            }
+            long holder = holders(scope, key, 1).mapToLong(MessageRow::id).min().orElse(Long.MAX_VALUE);
             ofKey(keysOfDue.of(scope.receiver()), key, 0)
                     .limit(scope.perKey())
                     .forEach(row -> first.add(new KeyRows.First(key, row.id(), row.hasFailed(), holder < row.id())));
@@ -250,8 +257,26 @@ public final class MessageRows {
         keys.forEach((id, key) -> Optional.ofNullable(rows.get(id)).ifPresent(row -> put(row.withKey(key))));
     }
 
-    /** The lowest id of an event that holds back the later ones of its key. */
-    private long firstHolder(KeyRows.Scope scope, long key) {
+    private List<KeyRows.First> firstOfVariants(KeyRows.Scope scope, long key) {
+        List<KeyVariants.Row> all = Stream.concat(
+                        ofKey(keysOfDue.of(scope.receiver()), key, 0)
+                                .map(row -> new KeyVariants.Row(row.id(), row.variant(), row.hasFailed(), false)),
+                        holders(scope, key, Long.MAX_VALUE)
+                                .map(row -> new KeyVariants.Row(row.id(), row.variant(), row.hasFailed(), true)))
+                .sorted(Comparator.comparingLong(KeyVariants.Row::id))
+                .toList();
+        return KeyVariants.firstOfEach(key, all, scope.perKey());
+    }
+
+    synchronized List<KeyRows.Failed> failedOfKey(String receiver, long key, long after, int limit) {
+        return ofKey(keysOfRetries.of(receiver), key, after)
+                .limit(limit)
+                .map(row -> new KeyRows.Failed(row.message(), row.variant()))
+                .toList();
+    }
+
+    /** The first events of each kind that hold back the later ones of their key. */
+    private Stream<MessageRow> holders(KeyRows.Scope scope, long key, long ofEachKind) {
         List<NavigableSet<Place>> holders = new ArrayList<>(List.of(keysOfRetries.of(scope.receiver())));
         for (String former : scope.formerReceivers()) {
             holders.add(keysOfRetries.of(former));
@@ -262,10 +287,7 @@ public final class MessageRows {
         return holders.stream()
                 .flatMap(keys -> ofKey(keys, key, 0)
                         .filter(row -> scope.isOrdered() || row.state() != State.DEAD_LETTER)
-                        .limit(1))
-                .mapToLong(MessageRow::id)
-                .min()
-                .orElse(Long.MAX_VALUE);
+                        .limit(ofEachKind));
     }
 
     synchronized List<Long> newestKeys(String receiver, int limit) {
@@ -281,6 +303,7 @@ public final class MessageRows {
         return first == null || first.key() == KeyRows.NONE
                 ? 0
                 : (int) ofKey(keysOfDue.of(receiver), first.key(), id)
+                        .filter(row -> KeyVariants.mayBeEqual(first.variant(), row.variant()))
                         .limit(limit)
                         .count();
     }

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.TransactionDialect;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.KeyVariants;
 import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Scope;
 
 /**
@@ -30,7 +32,7 @@ import org.springframework.context.annotation.Scope;
  */
 record KeyedMessages(DueMessages due) implements KeyRows {
 
-    private static final String FAILED = "CASE WHEN failure IS NULL THEN 0 ELSE 1 END AS failed";
+    static final String DETAILS = "message_name, CASE WHEN failure IS NULL THEN 0 ELSE 1 END AS failed";
 
     private static final int ADOPTED_AT_ONCE = 1_000;
     private static final int MOST_STATEMENTS = 8;
@@ -38,7 +40,8 @@ record KeyedMessages(DueMessages due) implements KeyRows {
 
     @Override
     public Page after(Scope scope, long key, int keys) {
-        return isPostgres() ? jump(scope, key, keys) : due.hints().run(() -> scan(scope, key, keys));
+        Page page = isPostgres() ? jump(scope, key, keys) : due.hints().run(() -> scan(scope, key, keys));
+        return new Page(new SharedHashes(this, scope).split(page.rows()), page.last());
     }
 
     private Page jump(Scope scope, long after, int keys) {
@@ -60,7 +63,7 @@ record KeyedMessages(DueMessages due) implements KeyRows {
         return describe(
                 scope,
                 Sql.of(
-                        "SELECT f.* FROM " + keys.text() + ", LATERAL (SELECT event_key, id, failed"
+                        "SELECT f.* FROM " + keys.text() + ", LATERAL (SELECT event_key, id, message_name, failed"
                                 + from(">=", "k.event_key", scope.perKey()) + " AND event_key = k.event_key) f",
                         keys.values(),
                         Collections.nCopies(2, listener(scope))));
@@ -72,7 +75,7 @@ record KeyedMessages(DueMessages due) implements KeyRows {
      */
     private String from(String comparison, String key, int rows) {
         String columns = "cluster_name, supervisor_name, receiver, event_key";
-        return " FROM (SELECT " + columns + ", id, " + FAILED + " FROM " + due.table()
+        return " FROM (SELECT " + columns + ", id, " + DETAILS + " FROM " + due.table()
                 + " WHERE due_at + 0 = 0 AND event_key IS NOT NULL AND (" + columns + ") " + comparison + " (?, ?, ?, "
                 + key
                 + ") ORDER BY " + columns + ", id LIMIT " + rows + ") x" + Owner.WHERE + " AND receiver = ?";
@@ -102,9 +105,13 @@ record KeyedMessages(DueMessages due) implements KeyRows {
 
     @Override
     public List<First> of(Scope scope, List<Long> keys) {
+        return new SharedHashes(this, scope).split(lookUp(scope, keys));
+    }
+
+    private List<First> lookUp(Scope scope, List<Long> keys) {
         if (isPostgres()) {
             Sql.ArrayOf array = new Sql.ArrayOf("bigint", keys.toArray(Long[]::new));
-            return firstOf(scope, Sql.of("UNNEST(?) AS k (event_key)", array));
+            return firstOf(scope, Sql.of("UNNEST(CAST(? AS BIGINT ARRAY)) AS k (event_key)", array));
         }
         return IntStream.iterate(0, from -> from < keys.size(), from -> from + KEYS_IN_UNION)
                 .mapToObj(from -> keys.subList(from, Math.min(keys.size(), from + KEYS_IN_UNION)))
@@ -121,51 +128,97 @@ record KeyedMessages(DueMessages due) implements KeyRows {
 
     /** H2 follows an index only if the order names all its columns. */
     private String lowest(String keys, int rows) {
-        return "SELECT event_key, id, " + FAILED + " FROM " + ofListener()
+        return "SELECT event_key, id, " + DETAILS + " FROM " + ofListener()
                 + " AND " + keys + " ORDER BY " + (dialect() == Dialect.H2 ? "receiver, due_at, " : "")
                 + "event_key, id" + dialect().limit(rows);
     }
 
-    private String ofListener() {
+    String ofListener() {
         String isDue = isPostgres() ? "due_at + 0 = 0" : "due_at = 0";
         return tableWith(IndexHints.KEYED) + Owner.WHERE + " AND " + isDue + " AND receiver = ?";
     }
 
-    private List<?> listener(Scope scope) {
+    List<?> listener(Scope scope) {
         return List.of(due.owner().key(), scope.receiver());
     }
 
     /** Asks in the same statement what is before each row, because a sweep or an operator may change that at any time. */
     private List<First> describe(Scope scope, Sql rows) {
-        List<String> receivers = new ArrayList<>(scope.formerReceivers());
-        receivers.add(scope.receiver());
-        String failed = "retry_at > 0" + (scope.isOrdered() ? "" : " AND retry_at < " + MessageFailure.NEVER);
-        List<Sql> earlier = new ArrayList<>(List.of(earlier(IndexHints.HOLDING, failed, receivers)));
-        if (scope.isOrdered()) {
-            scope.formerReceivers()
-                    .forEach(name -> earlier.add(earlier(IndexHints.KEYED, "due_at = 0", List.of(name))));
-        }
+        List<Sql> earlier = holders(scope).stream().map(this::earlier).toList();
         return reads().query(
                         "SELECT m.event_key, m.id, m.failed, CASE WHEN "
                                 + earlier.stream().map(Sql::text).collect(Collectors.joining(" OR "))
-                                + " THEN 1 ELSE 0 END FROM (" + rows.text() + ") m ORDER BY m.event_key, m.id",
-                        (row, number) ->
-                                new First(row.getLong(1), row.getLong(2), row.getInt(3) == 1, row.getInt(4) == 1),
+                                + " THEN 1 ELSE 0 END, m.message_name FROM (" + rows.text()
+                                + ") m ORDER BY m.event_key, m.id",
+                        (row, number) -> new First(
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getInt(3) == 1,
+                                row.getInt(4) == 1,
+                                variantOf(scope.receiver(), row.getLong(1), row.getString(5))),
                         earlier.stream().map(Sql::values).toList(),
                         rows.values());
     }
 
-    /** The condition that such an event comes before the row {@code m} in its key. */
-    private Sql earlier(TableIndex index, String condition, List<String> receivers) {
-        String source = " FROM " + tableWith(index) + Owner.WHERE + " AND " + condition + " AND receiver IN ("
-                + Sql.repeated("?", receivers.size()) + ") AND event_key ";
+    private static long variantOf(String receiver, long key, @Nullable String name) {
+        return name == null ? KeyVariants.ANY : VariantNames.of(receiver, key).variantIn(name);
+    }
+
+    /** Each continues a query of one kind of the events that hold back the later ones of their keys. */
+    List<Sql> holders(Scope scope) {
+        List<String> receivers = new ArrayList<>(scope.formerReceivers());
+        receivers.add(scope.receiver());
+        String failed = "retry_at > 0" + (scope.isOrdered() ? "" : " AND retry_at < " + MessageFailure.NEVER);
+        List<Sql> holders = new ArrayList<>(List.of(source(IndexHints.HOLDING, failed, receivers)));
+        if (scope.isOrdered()) {
+            scope.formerReceivers().forEach(name -> holders.add(source(IndexHints.KEYED, "due_at = 0", List.of(name))));
+        }
+        return holders;
+    }
+
+    private Sql source(TableIndex index, String condition, List<String> receivers) {
         return Sql.of(
-                isPostgres()
-                        ? "(SELECT id" + source
-                                + "BETWEEN m.event_key AND m.event_key ORDER BY event_key, id LIMIT 1) < m.id"
-                        : "EXISTS (SELECT 1" + source + "= m.event_key AND id < m.id)",
+                " FROM " + tableWith(index) + Owner.WHERE + " AND " + condition + " AND receiver IN ("
+                        + Sql.repeated("?", receivers.size()) + ")",
                 due.owner().key(),
                 receivers);
+    }
+
+    /** The condition that such an event comes before the row {@code m} in its key. */
+    private Sql earlier(Sql source) {
+        return new Sql(
+                isPostgres()
+                        ? "(SELECT id" + source.text()
+                                + " AND event_key BETWEEN m.event_key AND m.event_key ORDER BY event_key, id LIMIT 1) < m.id"
+                        : "EXISTS (SELECT 1" + source.text() + " AND event_key = m.event_key AND id < m.id)",
+                source.values());
+    }
+
+    @Override
+    public List<Failed> failed(String receiver, long key, long after, int limit) {
+        Map<Long, Long> variants = new HashMap<>();
+        due.hints()
+                .run(() -> {
+                    Sql source = source(IndexHints.HOLDING, "retry_at > 0", List.of(receiver));
+                    return reads().query(
+                                    "SELECT id, message_name" + source.text() + " AND event_key BETWEEN ? AND ?"
+                                            + " AND id + 0 > ? ORDER BY event_key, id"
+                                            + dialect().limit(limit),
+                                    (row, number) ->
+                                            Map.entry(row.getLong(1), variantOf(receiver, key, row.getString(2))),
+                                    source.values(),
+                                    key,
+                                    key,
+                                    after);
+                })
+                .forEach(row -> variants.put(row.getKey(), row.getValue()));
+        if (variants.isEmpty()) {
+            return List.of();
+        }
+        Sql these = due.statements().transactions().hasId(variants.keySet());
+        return due.beginnings(" WHERE " + these.text() + " ORDER BY id", these.values()).stream()
+                .map(event -> new Failed(event, Objects.requireNonNull(variants.get(event.id()))))
+                .toList();
     }
 
     @Override
@@ -224,12 +277,13 @@ record KeyedMessages(DueMessages due) implements KeyRows {
     private Sql plainKeys(String receiver, int limit) {
         List<?> listener = listener(new Scope(receiver, List.of(), 1));
         Sql ready = isPostgres()
-                ? Sql.of("SELECT event_key, id, failed" + from(">", "?", limit), listener, NONE, listener)
+                ? Sql.of("SELECT event_key, id, message_name, failed" + from(">", "?", limit), listener, NONE, listener)
                 : Sql.of(lowest("event_key > ?", limit), listener, NONE);
         // MySQL's index of the keys has all events, and not only the failed ones
         String failed = dialect() == Dialect.MYSQL ? " AND failure IS NOT NULL" : " ORDER BY event_key";
         return Sql.of(
-                "(" + ready.text() + ") UNION ALL (SELECT event_key, id, 1 FROM " + tableWith(IndexHints.FAILED)
+                "(" + ready.text() + ") UNION ALL (SELECT event_key, id, message_name, 1 FROM "
+                        + tableWith(IndexHints.FAILED)
                         + Owner.WHERE + " AND receiver = ? AND retry_at > 0 AND event_key > 0" + failed
                         + dialect().limit(limit) + ")",
                 ready.values(),
@@ -250,15 +304,18 @@ record KeyedMessages(DueMessages due) implements KeyRows {
     @Override
     public int behind(String receiver, long id, int limit) {
         return due.hints().run(() -> {
-            String later = "SELECT id FROM " + ofListener() + " AND event_key = (SELECT event_key FROM " + due.table()
-                    + " WHERE id = ?) AND id > ?" + dialect().limit(limit);
+            String first = " FROM " + due.table() + " WHERE id = ?)";
+            // the name of a variant is below that of any named event, and an event with neither waits for each variant
+            String later = "SELECT id FROM " + ofListener() + " AND event_key = (SELECT event_key" + first
+                    + " AND id > ? AND COALESCE(message_name >= 'a' OR (SELECT message_name >= 'a'" + first
+                    + " OR message_name = (SELECT message_name" + first + ", TRUE)"
+                    + dialect().limit(limit);
             return reads().query(
                             "SELECT COUNT(*) FROM (" + later + ") b",
                             (row, number) -> row.getInt(1),
                             due.owner().key(),
                             receiver,
-                            id,
-                            id)
+                            Collections.nCopies(4, id))
                     .get(0);
         });
     }
@@ -271,7 +328,7 @@ record KeyedMessages(DueMessages due) implements KeyRows {
         return due.statements().of(ConnectionPurpose.BACKGROUND_READ);
     }
 
-    private Dialect dialect() {
+    Dialect dialect() {
         return due.statements().dialect();
     }
 

@@ -11,12 +11,14 @@ import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.TransactionDialect;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.KeyRows;
+import io.github.distributedsupervisor.internal.bridge.KeyVariants;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -108,7 +110,7 @@ public final class MessageInserts {
     /** The columns and the marks for {@link #valuesOf}. */
     private static String rowsOf(List<NewMessage> messages) {
         boolean anyKey = messages.stream().anyMatch(MessageInserts::hasKey);
-        boolean anyName = messages.stream().anyMatch(message -> message.name() != null);
+        boolean anyName = messages.stream().anyMatch(message -> nameOf(message) != null);
         return messages.stream()
                 .map(message -> "(" + marksOf(message, anyKey, anyName) + ")")
                 .collect(Collectors.joining(", ", columns(anyKey, anyName) + " VALUES ", ""));
@@ -121,7 +123,7 @@ public final class MessageInserts {
     private static String marksOf(NewMessage message, boolean anyKey, boolean anyName) {
         return "?, ?, ?, ?, ?, ?"
                 + (hasKey(message) ? ", ?" : anyKey ? ", NULL" : "")
-                + (message.name() != null ? ", ?" : anyName ? ", NULL" : "");
+                + (nameOf(message) != null ? ", ?" : anyName ? ", NULL" : "");
     }
 
     private static List<NewMessage> nextStatement(List<NewMessage> left) {
@@ -165,8 +167,8 @@ public final class MessageInserts {
 
     private boolean insert(JdbcTemplate sql, NewMessage message) {
         List<?> values = List.of(valuesOf(message), place.database());
-        String insert = hasKey(message) || message.name() != null
-                ? "INSERT INTO " + place.message + columns(hasKey(message), message.name() != null) + " SELECT "
+        String insert = hasKey(message) || nameOf(message) != null
+                ? "INSERT INTO " + place.message + columns(hasKey(message), nameOf(message) != null) + " SELECT "
                         + marksOf(message, false, false) + guard
                 : inTransaction;
         return sql.update(insert, statement -> statements.bind(statement, 1, values)) != 0;
@@ -213,7 +215,13 @@ public final class MessageInserts {
                 message.dueSince(),
                 message.content(),
                 hasKey(message) ? message.key() : List.of(),
-                message.name() != null ? message.name() : List.of());
+                Stream.ofNullable(nameOf(message)).toList());
+    }
+
+    private static @Nullable String nameOf(NewMessage message) {
+        return message.variant() == KeyVariants.ANY
+                ? message.name()
+                : VariantNames.of(message.receiver(), message.key()).nameOf(message.variant());
     }
 
     private static boolean hasKey(NewMessage message) {
