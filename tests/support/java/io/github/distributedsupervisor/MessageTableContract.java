@@ -171,12 +171,12 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
     }
 
     @Test
-    void aSearchFindsBytesInAnyMessageAndEventsWithoutTheirMark() {
-        byte[] text = {0, 0, 0, (byte) 0xc4, 'a', '%'};
-        byte[] mark = {0, 0, 0, 1, '!'};
-        commit(new NewMessage("a:1", 50, true, new byte[] {(byte) 0xe2, 0, 0, 0, (byte) 0xc4, 'a', '%', (byte) 0xff}));
-        commit(new NewMessage("a:2", 10, false, new byte[] {0, 0, 0, (byte) 0xc4, 'A', 'b'}));
-        commit(new NewMessage("marked:events", 10, false, mark));
+    void aSearchFindsWhatAChildHasSentAndEventsWithoutAPublisher() {
+        byte[] text = MessageContent.bytesOf("ä%:1");
+        byte[] mark = MessageContent.bytesOf(MessageContent.PUBLISHER);
+        commit(new NewMessage("a:1", 50, true, from(MessageContent.SENDER, "ä%:1", mark)));
+        commit(new NewMessage("a:2", 10, false, from(MessageContent.SENDER, "Ä%:1", new byte[0])));
+        commit(new NewMessage("marked:events", 10, false, from(MessageContent.PUBLISHER, "", new byte[0])));
         fail(send("old:events"), REFUSED);
 
         List<StoredMessage> found = table().search(text, mark, 0, 9);
@@ -187,6 +187,23 @@ public abstract class MessageTableContract extends MessageDeliveryContract {
                 .isEqualTo(ids(found).subList(1, 2));
         assertThat(table().deleteByIds(ids(found))).isEqualTo(2);
         assertThat(table().search(text, mark, 0, 9)).isEmpty();
+    }
+
+    private static byte[] from(String header, String origin, byte[] arguments) {
+        return new MessageContent(UUID.randomUUID(), "m", Map.of(header, origin, "b3", "1"), arguments).toBytes();
+    }
+
+    @Test
+    void aSearchTellsLongNamesOfPublishersApart() {
+        byte[] mark = MessageContent.bytesOf(MessageContent.PUBLISHER);
+        String name = "cart:" + "x".repeat(150);
+        for (String end : List.of("1", "2")) {
+            commit(new NewMessage(end + ":events", 50, true, from(MessageContent.PUBLISHER, name + end, new byte[9])));
+        }
+
+        assertThat(table().search(MessageContent.bytesOf(name + 2), mark, 0, 9))
+                .extracting(StoredMessage::receiver)
+                .containsExactly("2:events");
     }
 
     @Test

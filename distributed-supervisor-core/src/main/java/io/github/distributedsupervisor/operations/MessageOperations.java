@@ -35,8 +35,8 @@ public interface MessageOperations {
 
     /**
      * The numbers as this node has counted them last, usually within a sweep. Does not ask the database. The number of
-     * many messages that stand still, as for a paused type, can lag by a minute while it grows, and by five minutes after
-     * another node has discarded or repeated some of them.
+     * 500 or more messages of one kind, such as delayed ones or those of a paused type, lags by 2 to 20 s for each thousand, and by an hour
+     * at most.
      *
      * @return the numbers
      */

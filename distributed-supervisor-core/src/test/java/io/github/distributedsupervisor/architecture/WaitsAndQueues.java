@@ -80,6 +80,7 @@ final class WaitsAndQueues {
             "TurnPublications", // what the open turns publish, and what waits up to 30 s for a save
             "OrderedReader", // one batch: 50 small messages, or a large one
             "ReadyEvents", // two batches each of new events and of retries
+            "KeyWatch", // four marks for each second between two looks, and for two seconds more
             "FairShareGate", // one entry for each instance that waits, or two pages of receivers of each type
             "RecordCheck", // the records that it has taken out of the map
             "UnsavedRecords", // the newest record of each name

@@ -14,6 +14,14 @@ public interface KeyRows {
 
     long HIGHEST = Long.MAX_VALUE;
 
+    /** See {@link #changesAfter}. A table may take {@link #LATE_MILLIS} to notice that it has so many. */
+    int MANY_FAILED = 16;
+
+    long LATE_MILLIS = 1_000;
+
+    /** For so long a note is kept at least. */
+    long NOTE_MILLIS = 30_000;
+
     /**
      * Whose events are meant.
      *
@@ -87,6 +95,23 @@ public interface KeyRows {
 
     /** The same rows for some keys. */
     List<First> of(Scope scope, List<Long> keys);
+
+    /**
+     * A due event, or a note that a key may have one again.
+     *
+     * @param key {@link #NONE} if any key may be meant
+     */
+    record Change(long id, long key, boolean isNote) {}
+
+    /**
+     * Returns the changes above an id, and for 0 the newest ones. The limit holds for events and notes each. While {@link #MANY_FAILED} events wait for a retry or an operator, a note with a new id
+     * tells of an event that has become due, of one that has committed more than {@link #LATE_MILLIS} after it got its id, and of one
+     * that somebody other than the listener has removed. A process that dies may leave one out. A table without notes always says that any
+     * key may have changed.
+     */
+    default List<Change> changesAfter(String receiver, long id, int limit) {
+        return List.of(new Change(HIGHEST, NONE, true));
+    }
 
     /** The keys of the due events with the highest ids, of which it reads no more than the limit. A key may come twice. */
     List<Long> newest(String receiver, int limit);

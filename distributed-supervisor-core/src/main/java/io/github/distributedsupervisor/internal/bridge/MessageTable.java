@@ -214,6 +214,9 @@ public interface MessageTable {
     /** Whether the table exists, and has a message or a paused type. */
     boolean hasAny();
 
+    /** Saves the {@linkplain KeyRows#changesAfter notes} that this node owes, and deletes those that have expired. Usually does nothing. */
+    default void updateNotes() {}
+
     /** Makes delayed messages due whose time has come. Returns whether it has left some for the next call. */
     boolean releaseDelayed(long now);
 
@@ -263,7 +266,7 @@ public interface MessageTable {
     /**
      * Searches the beginnings of all messages, and returns those with the lowest ids above an id.
      *
-     * @param text selects the messages that contain it
+     * @param text selects at least the messages whose sender or publisher it names, as the value of that header
      * @param markOfEvents selects the rows that lack it, although their receivers are named like listeners
      */
     List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit);

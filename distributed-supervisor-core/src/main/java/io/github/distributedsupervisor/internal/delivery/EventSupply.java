@@ -63,13 +63,17 @@ final class EventSupply implements RemoteDispatcher.Reader {
     /** The events for one call of the method. A suspect comes alone. */
     record Next(List<Event> events, boolean suspected) {}
 
-    EventSupply(ListenerParts parts, Changes changes, Reception reception) {
+    EventSupply(ListenerParts parts, Changes changes, Reception reception, RemoteDispatcher.Nodes nodes) {
         EventRows rows = parts.table().events();
         this.parts = parts;
         this.changes = changes;
         this.source = parts.listener().concurrencyPerKey() == 0
                 ? new OldestFirst(rows, parts.name())
-                : new KeysInTurn(TenantKeyRows.of(parts), KeyRows.Scope.of(parts.listener()), parts.time()::nanos);
+                : new KeysInTurn(
+                        TenantKeyRows.of(parts),
+                        KeyRows.Scope.of(parts.listener()),
+                        parts.time()::nanos,
+                        nodes::allLeaveNotes);
         this.batches = new EventBatches(
                 parts.listener().batchSize(),
                 parts.type().concurrency(),
@@ -227,6 +231,7 @@ final class EventSupply implements RemoteDispatcher.Reader {
         known.put(id, key);
         return () -> {
             known.remove(id);
+            source.gone(id, key);
             source.hinted();
         };
     }

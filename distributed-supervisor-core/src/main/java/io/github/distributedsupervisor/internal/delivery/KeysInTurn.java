@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -19,6 +20,8 @@ import java.util.stream.Collectors;
  * key, so this class needs no memory for a key, and a new instance needs nothing from the last one.
  *
  * <p>That cursor passes retries, because new events must not wait for their smaller share. A second one follows at their pace.
+ *
+ * <p>While many keys are held back, a hint begins no round. A {@link KeyWatch} then names the keys to look up.
  */
 final class KeysInTurn implements EventReads {
 
@@ -34,9 +37,14 @@ final class KeysInTurn implements EventReads {
 
     private static final int PAUSES_PER_ADOPTION = 50;
 
+    /** That factor doubles with each search that finds nothing. */
+    private static final int MOST_PAUSES_PER_ADOPTION = 3_200;
+
     private final KeyRows rows;
     private final KeyRows.Scope scope;
     private final LongSupplier nanos;
+    private final BooleanSupplier allLeaveNotes;
+    private final KeyWatch watch;
 
     /** The keys whose events have had to wait so long that they are read again. They keep their turn. */
     private final Set<Long> owed = new LinkedHashSet<>();
@@ -53,6 +61,19 @@ final class KeysInTurn implements EventReads {
     private boolean isFirstRound = true;
     private boolean mayLackKeys;
     private long adoptsAt;
+    private int pausesPerAdoption = PAUSES_PER_ADOPTION;
+
+    /** Whether a hint waits for the watch. */
+    private boolean isHinted;
+
+    /** Whether the last read has failed, or has met a pause, and so has lost its keys. */
+    private boolean hasLostKeys;
+
+    /** How many keys are held back at least, as far as the last pass of the first cursor and the later changes tell. */
+    private int heldKeys;
+
+    /** The same so far in its current pass. */
+    private int heldInPass;
 
     private static final class Cursor {
         long at = KeyRows.NONE;
@@ -83,7 +104,10 @@ final class KeysInTurn implements EventReads {
         }
     }
 
-    KeysInTurn(KeyRows rows, KeyRows.Scope scope, LongSupplier nanos) {
+    /** @param allLeaveNotes whether no node runs a release without the {@linkplain KeyRows#changesAfter notes} */
+    KeysInTurn(KeyRows rows, KeyRows.Scope scope, LongSupplier nanos, BooleanSupplier allLeaveNotes) {
+        this.allLeaveNotes = allLeaveNotes;
+        this.watch = new KeyWatch(rows, scope.receiver(), nanos);
         this.rows = rows;
         this.scope = scope;
         this.nanos = nanos;
@@ -92,8 +116,12 @@ final class KeysInTurn implements EventReads {
 
     @Override
     public void hinted() {
-        forUntried.goRound();
-        mayLackKeys = true;
+        isHinted = true;
+    }
+
+    /** Nothing tells of what the listener does under a former name. */
+    private boolean mayWatch() {
+        return heldKeys > KeyWatch.MANY_HELD && scope.formerReceivers().isEmpty() && allLeaveNotes.getAsBoolean();
     }
 
     @Override
@@ -109,7 +137,11 @@ final class KeysInTurn implements EventReads {
 
     @Override
     public boolean mayFind(boolean withRetries) {
-        return forUntried.toGo > 0 || !owed.isEmpty() || !open.isEmpty() || (withRetries && forRetries.toGo > 0);
+        return isHinted
+                || forUntried.toGo > 0
+                || !owed.isEmpty()
+                || !open.isEmpty()
+                || (withRetries && forRetries.toGo > 0);
     }
 
     @Override
@@ -123,7 +155,17 @@ final class KeysInTurn implements EventReads {
             forUntried.goRound();
             open.clear();
         }
-        Round round = new Round(need, mayLackKeys && now - adoptsAt >= 0);
+        boolean watches = !hasLostKeys && mayWatch();
+        if (!watches) {
+            watch.reset();
+        }
+        if (!watches && (isHinted || hasLostKeys)) {
+            forUntried.goRound();
+            mayLackKeys = true;
+        }
+        Round round = new Round(need, watches && isHinted, mayLackKeys && now - adoptsAt >= 0);
+        isHinted = false;
+        hasLostKeys = true; // until it ends
         mayLackKeys = mayLackKeys && !round.adopts;
         owed.clear();
         open.clear();
@@ -134,6 +176,7 @@ final class KeysInTurn implements EventReads {
     private final class Round implements Read {
         private final KeyChoice choice;
         private final int size;
+        private final boolean watches;
         private final boolean adopts;
         private final Set<Long> first = new LinkedHashSet<>(owed);
         private final Set<Long> last = new LinkedHashSet<>(open);
@@ -143,10 +186,14 @@ final class KeysInTurn implements EventReads {
         private final Cursor retries = forRetries.handOver();
         private boolean hasWrapped = !isFirstRound;
         private boolean hasAdopted;
+        private boolean mayHaveMissedKeyless;
+        private int held = heldKeys;
+        private int heldSoFar = heldInPass;
         private long nextAdoption = adoptsAt;
         private List<KeyChoice.Pick> picks = List.of();
 
-        Round(Need need, boolean adopts) {
+        Round(Need need, boolean watches, boolean adopts) {
+            this.watches = watches;
             this.choice = new KeyChoice(scope, need);
             this.size = need.size();
             this.adopts = adopts;
@@ -154,6 +201,9 @@ final class KeysInTurn implements EventReads {
 
         @Override
         public void run() {
+            if (watches) {
+                takeChanges();
+            }
             if (adopts) {
                 adopt();
             }
@@ -178,6 +228,18 @@ final class KeysInTurn implements EventReads {
             fetch();
         }
 
+        private void takeChanges() {
+            List<KeyRows.Change> changed = watch.look(held);
+            if (changed == null) {
+                untried.goRound();
+                mayHaveMissedKeyless = true;
+            } else {
+                changed.forEach(change -> last.add(change.key()));
+                // notes end when few events have failed, so the watch must end before that
+                held -= (int) changed.stream().filter(KeyRows.Change::isNote).count();
+            }
+        }
+
         private void noteLeftRetries() {
             if (choice.hasLeftRetries()) {
                 retries.goRound();
@@ -188,7 +250,7 @@ final class KeysInTurn implements EventReads {
             long began = nanos.getAsLong();
             hasAdopted = rows.adopt(scope.receiver());
             long now = nanos.getAsLong();
-            nextAdoption = hasAdopted ? now : now + Math.max(ADOPTION_PAUSE, PAUSES_PER_ADOPTION * (now - began));
+            nextAdoption = hasAdopted ? now : now + Math.max(ADOPTION_PAUSE, pausesPerAdoption * (now - began));
             if (hasAdopted) {
                 untried.goRound();
             }
@@ -225,13 +287,20 @@ final class KeysInTurn implements EventReads {
                                 .filter(row -> !(scope.isOrdered() && row.follows()))
                                 .forEach(row -> firstSeen.add(row.id()));
                     }
+                    if (!ofRetries && scope.isOrdered() && key.getValue().get(0).follows()) {
+                        heldSoFar++;
+                    }
                     choice.offer(key.getKey(), key.getValue(), ofRetries);
                     cursor.moveTo(key.getKey());
                 }
                 cursor.moveTo(page.last());
                 if (cursor.at == KeyRows.HIGHEST) {
                     cursor.at = KeyRows.NONE;
-                    hasWrapped |= !ofRetries;
+                    if (!ofRetries) {
+                        hasWrapped = true;
+                        held = heldSoFar;
+                        heldSoFar = 0;
+                    }
                 }
                 keys = Math.max(keys, Math.min(LARGEST_PAGE, 4 * keys));
             }
@@ -248,6 +317,8 @@ final class KeysInTurn implements EventReads {
                 StoredMessage row = due.get(pick.id());
                 if (row != null) {
                     events.add(new Event(row, pick.key(), pick.isRetry()));
+                } else {
+                    last.add(pick.key());
                 }
             }
         }
@@ -258,7 +329,14 @@ final class KeysInTurn implements EventReads {
             if (events.isEmpty() && !picks.isEmpty()) {
                 return new Found(List.of(), List.of(), duration); // it is paused, and a sweep hints again
             }
-            mayLackKeys |= hasAdopted;
+            hasLostKeys = false;
+            heldKeys = held;
+            heldInPass = heldSoFar;
+            mayLackKeys |= hasAdopted || mayHaveMissedKeyless;
+            if (adopts) {
+                pausesPerAdoption =
+                        hasAdopted ? PAUSES_PER_ADOPTION : Math.min(MOST_PAUSES_PER_ADOPTION, 2 * pausesPerAdoption);
+            }
             isFirstRound = !hasWrapped;
             forUntried.takeBack(untried);
             forRetries.takeBack(retries);

@@ -77,6 +77,7 @@ public final class MessageSweep {
                 && planned.compareAndSet(false, true)) {
             thread.after(0, () -> {
                 planned.set(false);
+                guarded(table::updateNotes);
                 guarded(this::poll);
                 guarded(waiting::deleteOfEnded);
             });
@@ -88,6 +89,7 @@ public final class MessageSweep {
         if (hasSent && readsPauses.compareAndSet(false, true)) {
             thread.after(0, () -> {
                 readsPauses.set(false);
+                guarded(table::updateNotes);
                 guarded(() -> paused = table.pausedTypes());
             });
         }

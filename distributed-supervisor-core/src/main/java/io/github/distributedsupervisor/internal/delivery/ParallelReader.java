@@ -76,7 +76,7 @@ final class ParallelReader implements QueueOwner.Attempts {
         this.nodes = nodes;
         this.changes =
                 new Changes(parts, this::change, new LimitedWarnings(LOG, parts.time(), 1, Duration.ofMinutes(1)));
-        this.supply = new EventSupply(parts, changes, reception);
+        this.supply = new EventSupply(parts, changes, reception, nodes);
         this.finished = new FinishedEvents(parts, changes, supply);
         this.methods = new RunningMethods(parts);
         this.listener = new ListenerCall(parts, reception::lastChance, methods, false);

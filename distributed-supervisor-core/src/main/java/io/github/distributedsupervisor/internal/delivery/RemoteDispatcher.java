@@ -61,6 +61,11 @@ final class RemoteDispatcher {
 
         CompletableFuture<NodeReply> send(String node, LoanRequest request);
 
+        /** Whether each node that is known leaves the notes of {@link KeyWatch}. */
+        default boolean allLeaveNotes() {
+            return false;
+        }
+
         /** See {@link Borrower#answerFor}. */
         default Runnable answerFor(String listener, Collection<List<Event>> attempts) {
             return () -> {};

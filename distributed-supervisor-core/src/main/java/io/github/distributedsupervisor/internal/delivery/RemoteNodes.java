@@ -67,6 +67,13 @@ record RemoteNodes(NodeContext context, Borrower own) implements RemoteDispatche
         return reply;
     }
 
+    /** The notes came with the same release as the tenants. */
+    @Override
+    public boolean allLeaveNotes() {
+        NodeDirectory directory = context.directory();
+        return directory.others().stream().allMatch(node -> node.knowsTenants() || !directory.isMember(node.node()));
+    }
+
     @Override
     public Runnable answerFor(String listener, Collection<List<Event>> attempts) {
         return own.answerFor(listener, attempts);

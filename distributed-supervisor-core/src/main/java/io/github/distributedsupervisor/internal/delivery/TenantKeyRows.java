@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import io.github.distributedsupervisor.internal.calls.content.Tenants;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -30,6 +31,9 @@ final class TenantKeyRows implements KeyRows {
 
     /** Whether keys have changed since events were last given out, so that a choice may rest on the old ones. */
     private volatile boolean hasReplaced;
+
+    /** What {@link #shift} has returned for the last changes. */
+    private volatile long watchedShift;
 
     TenantKeyRows(KeyRows rows, Scope scope, MessageTable table, Tenants tenants) {
         this.rows = rows;
@@ -80,6 +84,21 @@ final class TenantKeyRows implements KeyRows {
     public List<First> of(Scope of, List<Long> keys) {
         long shift = shift();
         return shown(rows.of(of, keys.stream().map(key -> key + shift).toList()), shift);
+    }
+
+    /** Any key may have changed when keys are replaced. */
+    @Override
+    public List<Change> changesAfter(String receiver, long id, int limit) {
+        long shift = shift();
+        List<Change> changes = new ArrayList<>();
+        for (Change change : rows.changesAfter(receiver, id, limit)) {
+            boolean isShown = change.key() != NONE && isShown(change.key(), shift);
+            mayHavePlainKeys |= !isShown;
+            changes.add(new Change(change.id(), isShown ? change.key() - shift : NONE, change.isNote()));
+        }
+        boolean hasShifted = shift != watchedShift;
+        watchedShift = shift;
+        return hasShifted || hasReplaced ? KeyRows.super.changesAfter(receiver, id, limit) : changes;
     }
 
     @Override

@@ -35,13 +35,15 @@
  * <h2>Keys</h2>
  *
  * <p>The row of an event has a hash of its key. {@code KeysInTurn} goes round the keys in an index, and {@code KeyChoice}
- * picks among their first events. Nothing is written for a key, so operators cannot leave one locked.
+ * picks among their first events. No row locks a key, so operators cannot leave one locked. {@code docs/design/keys.md} has more.
  *
  * <ul>
  *   <li><b>Each read of a key begins at its lowest id</b>, and looks for a failed event before that in the same statement.
  *   <li><b>The next event waits for the deletion of the last one</b>, so a kill repeats no event after its successor.
  *   <li><b>A key that is held back costs a step in each round.</b> A key whose event has ended is looked up directly.
  *       So are those of the newest events while a round is long. Reads that find nothing take at most half of the time.
+ *   <li><b>While many keys are held back, rounds are rare.</b> {@code KeyWatch} names the keys that have changed.
+ *   <li><b>Unequal keys can share a hash.</b> {@code KeyVariants} tells them apart.
  *   <li><b>No end of the child frees a key.</b> A failed event is never set aside, and an attempt that outlives an abandoned
  *       child counts like a loan.
  *   <li><b>After a failover, the first events of all keys are suspects</b>, because any of them may have been running.
@@ -110,7 +112,7 @@
  *   <li><b>A message to its own sender names that child's start.</b> A later child with the same name deletes it
  *       without running it. So no way to end a child has to be atomic with that deletion.
  *   <li><b>A row names the child that has sent it</b> in its first header, so that {@code SentRows} finds it for a purge.
- *       No index serves that search, which reads the beginning of each message.
+ *       Only PostgreSQL has an index for that search, which otherwise reads the beginning of each message.
  *   <li><b>A failure is written after the rollback</b>, and only while the receiver's row has the incarnation that has
  *       failed. A dead letter holds back the later messages, because skipping it would break the order silently.
  *   <li><b>A failure is saved whatever its text.</b> If the server refuses a character, {@code StorableText} writes the

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.bridge.StoredMessage;
 import io.github.distributedsupervisor.internal.delivery.EventReads.Event;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +33,8 @@ class KeysInTurnTest {
 
     private final Table table = new Table();
     private final Map<Long, Long> known = new HashMap<>();
+    private long now;
+    private boolean allLeaveNotes = true;
     private KeysInTurn reads = readsWith(1);
 
     /** Counts the keys that it gives out. */
@@ -50,6 +54,7 @@ class KeysInTurnTest {
         final Set<Long> held = new HashSet<>();
         final Set<Long> failed = new HashSet<>();
         final NavigableMap<Long, Long> keysById = new TreeMap<>();
+        final List<Change> notes = new ArrayList<>();
         long lastId;
         long keysRead;
 
@@ -73,6 +78,17 @@ class KeysInTurnTest {
                     .flatMap(key -> due.getOrDefault(key, new TreeSet<>()).stream()
                             .limit(scope.perKey())
                             .map(id -> new First(key, id, failed.contains(id), held.contains(key))))
+                    .toList();
+        }
+
+        @Override
+        public List<Change> changesAfter(String receiver, long id, int limit) {
+            return Stream.concat(
+                            keysById.tailMap(id, false).entrySet().stream()
+                                    .map(row -> new Change(row.getKey(), row.getValue(), false)),
+                            notes.stream().filter(note -> note.id() > id))
+                    .sorted(Comparator.comparingLong(Change::id).reversed())
+                    .limit(limit)
                     .toList();
         }
 
@@ -105,13 +121,14 @@ class KeysInTurnTest {
     }
 
     private KeysInTurn readsWith(int perKey) {
-        KeysInTurn created = new KeysInTurn(table, new Scope("hook:events", List.of(), perKey), () -> 0);
+        KeysInTurn created =
+                new KeysInTurn(table, new Scope("hook:events", List.of(), perKey), () -> now, () -> allLeaveNotes);
         created.hinted();
         return created;
     }
 
     private EventReads.Read plan(int size, boolean withRetries) {
-        return reads.plan(new EventReads.Need(Map.copyOf(known), size, withRetries, 8), 0);
+        return reads.plan(new EventReads.Need(Map.copyOf(known), size, withRetries, 8), now);
     }
 
     private List<Event> end(EventReads.Read read) {
@@ -280,6 +297,88 @@ class KeysInTurnTest {
         }
 
         assertThat(table.keysById).doesNotContainKey(old);
+    }
+
+    /** Returns the keys whose events have run. */
+    private List<Long> hintAfter(long millis) {
+        now += millis * 1_000_000;
+        reads.hinted();
+        List<Long> served = new ArrayList<>();
+        while (reads.mayFind(true)) {
+            for (Event event : read(4, true)) {
+                served.add(event.key());
+                finish(event);
+            }
+        }
+        return served;
+    }
+
+    private void holdKeysUntilTheyAreWatched(int keys) {
+        LongStream.range(100, 100 + keys).forEach(key -> {
+            table.add(key);
+            table.held.add(key);
+        });
+        IntStream.range(0, 3).forEach(sweep -> hintAfter(2_000));
+        table.keysRead = 0;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1_000})
+    void aHeldKeyIsNotReadUntilANoteNamesIt(int keys) {
+        holdKeysUntilTheyAreWatched(keys);
+        IntStream.range(0, 10).forEach(sweep -> assertThat(hintAfter(2_000)).isEmpty());
+        assertThat(table.keysRead).isZero();
+
+        table.add(7);
+        assertThat(hintAfter(1)).containsExactly(7L);
+        table.held.remove(150L);
+        table.notes.add(new KeyRows.Change(++table.lastId, 150, true));
+        assertThat(hintAfter(1)).containsExactly(150L);
+        assertThat(table.keysRead).isLessThan(5);
+    }
+
+    @Test
+    void theWatchFindsAnEventThatCommitsAfterALaterOne() {
+        holdKeysUntilTheyAreWatched(100);
+        long late = table.lastId++;
+        table.add(7);
+        IntStream.range(0, 9).forEach(each -> hintAfter(100));
+        table.lastId = late;
+        table.add(8);
+
+        assertThat(hintAfter(10_000)).containsExactly(8L);
+        assertThat(table.keysRead).isLessThan(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"note for all", "many events", "earlier release", "failed read", "gap", "nothing"})
+    void aRoundFindsWhatTheWatchCannotName(String cause) {
+        holdKeysUntilTheyAreWatched(100);
+        table.held.remove(150L);
+        assertThat(hintAfter(2_000)).isEmpty();
+
+        switch (cause) {
+            case "note for all" -> table.notes.add(new KeyRows.Change(++table.lastId, KeyRows.NONE, true));
+            case "many events" -> IntStream.range(0, KeyWatch.MOST_CHANGES).forEach(i -> table.add(101));
+            case "earlier release" -> allLeaveNotes = false;
+            case "failed read" -> plan(4, true);
+            case "gap" -> now += KeyRows.NOTE_MILLIS * 1_000_000;
+            default -> IntStream.range(0, 4).forEach(sweep -> hintAfter(10_000));
+        }
+
+        assertThat(hintAfter(10_000)).containsExactly(150L);
+    }
+
+    @Test
+    void theWatchEndsBeforeTheNotesDo() {
+        holdKeysUntilTheyAreWatched(40);
+        for (long key = 100; key < 140; key++) {
+            if (table.held.size() >= KeyRows.MANY_FAILED) {
+                table.notes.add(new KeyRows.Change(++table.lastId, key, true));
+            }
+            table.held.remove(key);
+            assertThat(hintAfter(1)).containsExactly(key);
+        }
     }
 
     @Test

@@ -21,7 +21,7 @@ export function showMessages(model) {
   const { type, key, tenant, cursors } = listed;
   const field = (name, label) => make('input', {
     id: `failed-${name}`, type: 'search', placeholder: label, 'aria-label': `${label} of the failed events`, autocomplete: 'off', spellcheck: 'false',
-    'data-key': `${name} of ${type}`, onchange: (event) => listFailed({ [name]: event.target.value }),
+    'data-key': `${name} of ${type}`, value: listed[name], onchange: (event) => listFailed({ [name]: event.target.value }),
   });
   const ofKey = { id: type, name: `The key ${key} of ${type}`, parameters: { key, tenant } };
   const turn = (id, label, disabled, to) =>

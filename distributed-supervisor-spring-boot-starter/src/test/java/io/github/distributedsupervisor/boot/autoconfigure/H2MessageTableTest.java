@@ -4,17 +4,24 @@ import static io.github.distributedsupervisor.internal.bridge.MessageTable.Types
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.MessageTableContract;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
+import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.Types;
+import io.github.distributedsupervisor.internal.bridge.NameRules;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.operations.MessageBacklog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -152,6 +159,69 @@ class H2MessageTableTest extends MessageTableContract {
         table().events().delete(List.of(first));
         fail(table().first("a:1").orElseThrow(), MessageFailure.NEVER);
         assertCountsAt(1_004, NONE_HALTED);
+    }
+
+    private List<Long> keysOfNotes() {
+        return table().events().keys().changesAfter("hook:events", 0, 999).stream()
+                .filter(KeyRows.Change::isNote)
+                .sorted(Comparator.comparingLong(KeyRows.Change::id))
+                .map(KeyRows.Change::key)
+                .toList();
+    }
+
+    @Test
+    void besideManyFailedEventsEachChangeOfAKeyLeavesANote() {
+        try (MessageStore own = new MessageStore(database)) { // the shared one may remember that there were few
+            MessageTable table = own.table;
+            for (long key = 1; key <= 2 * KeyRows.MANY_FAILED; key++) {
+                table.insert(new NewMessage("hook:events", 7, false, new byte[1], key, key == 5 ? "e5" : null));
+            }
+            List<StoredMessage> events = table.events().due("hook:events", Set.of(), true, 99);
+            events.forEach(event -> table.events()
+                    .putOff(event, new MessageFailure(1, event.equals(events.get(0)) ? 50 : 99, "down"), 10));
+            table.insert(new NewMessage("hook:events", 60, true, new byte[1], 77));
+            table.insert(new NewMessage("a:1", 60, true, new byte[1]));
+            assertThat(keysOfNotes()).isEmpty();
+
+            table.releaseDelayed(50);
+            table.repeat(List.of(events.get(1).id()));
+            table.discard(List.of(events.get(2).id()));
+            table.deleteByIds(List.of(events.get(3).id()));
+            table.insert(NewMessage.marker("hook:events", "e5", NameRules.SPARES_NOTHING));
+            table.settleNames(50);
+            table.releaseDelayed(60);
+
+            assertThat(keysOfNotes()).containsExactly(1L, 2L, 3L, 4L, 5L, 77L);
+            assertThat(table.events()
+                            .keys()
+                            .changesAfter("hook:events", events.get(0).id(), 999))
+                    .filteredOn(change -> !change.isNote())
+                    .extracting(KeyRows.Change::key)
+                    .containsExactlyInAnyOrder(2L, 77L);
+            assertThat(table.heads("", 9)).extracting(Head::receiver).containsExactly("a:1", "hook:events");
+        }
+    }
+
+    @Test
+    void manyDelayedMessagesAreCountedRarelyAndDelayNoOtherCount() {
+        long far = 100_000_000;
+        database.sql().execute(insertion("a:#", 1_000, far));
+        assertCountsAt(1_000, NONE_HALTED);
+        assertCountsAt(1_001, NONE_HALTED);
+        database.sql().execute("DELETE FROM supervised_message WHERE receiver = 'a:5'");
+        insert("b:events", 3);
+        List<StoredMessage> events = table().events().due("b:events", Set.of(), true, 9);
+        table().events().putOff(events.get(0), new MessageFailure(1, MessageFailure.NEVER, "down"), 10);
+        table().events().putOff(events.get(1), new MessageFailure(1, 300_000, "down"), 10);
+
+        Map<String, MessageBacklog> recent = table().recentBacklog(20_000, NONE_HALTED);
+        assertThat(recent.get("a")).isEqualTo(new MessageBacklog(0, 1_000, 0, 0, Duration.ZERO));
+        assertThat(recent.get("b")).isEqualTo(table().backlog(20_000).get("b"));
+        assertCountsAt(22_000, NONE_HALTED);
+        database.sql().execute(insertion("a:last", 1, far + 1));
+        assertCountsAt(25_000, NONE_HALTED);
+        database.sql().execute("DELETE FROM supervised_message WHERE receiver LIKE 'a:%'");
+        assertCountsAt(25_001, NONE_HALTED);
     }
 
     @Test

@@ -11,12 +11,15 @@ import io.github.distributedsupervisor.internal.bridge.MessageTable.Head;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.Types;
 import io.github.distributedsupervisor.internal.bridge.RetryRules;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.calls.content.MessageContent;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
@@ -226,6 +229,34 @@ class ServerBacklogsIT {
                         this::rowsSoFar,
                         table -> assertThat(table.settleNames(NOW)).isFalse()))
                 .isLessThan(1_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5_000, 50_000})
+    @EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
+    void aPurgeReadsOnlyWhatItsChildHasPublished(int others) {
+        String insert =
+                "INSERT INTO supervised_message (cluster_name, supervisor_name, receiver, due_at, due_since, content)"
+                        + " SELECT 'shop', 'rooms', 'mail:events', 9, 9, ? FROM generate_series(1, ?)";
+        Map.of("", others / 2, "cart:10", others / 2, "cart:1", 2)
+                .forEach((publisher, count) -> sql.update(
+                        insert,
+                        new MessageContent(
+                                        UUID.randomUUID(),
+                                        "m",
+                                        Map.of(MessageContent.PUBLISHER, publisher),
+                                        new byte[99])
+                                .toBytes(),
+                        count));
+        Consumer<MessageTable> search = table -> assertThat(table.search(
+                        MessageContent.bytesOf("cart:1"), MessageContent.bytesOf(MessageContent.PUBLISHER), 0, 500))
+                .hasSize(2);
+
+        assertThat(costOf("a purge beside " + others, search)).isLessThan(60);
+        analyze();
+        assertThat(costOf("the same with statistics", search)).isLessThan(60);
+        sql.execute("DROP INDEX supervised_message_origin");
+        costOf("the same without the index", search);
     }
 
     @Test

@@ -264,7 +264,7 @@ class TablesTest {
         missing.removeAll(structureOf(database));
         assertThat(missing)
                 .isNotEmpty()
-                .allMatch(line -> line.matches(".* supervised_message_(awaited|untried|ready) .*"));
+                .allMatch(line -> line.matches("(?s).* supervised_message_(awaited|untried|ready|origin) .*"));
     }
 
     @ParameterizedTest

@@ -1,10 +1,12 @@
 package io.github.distributedsupervisor.boot.waiting;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.autoconfigure.PostgresServers;
+import io.github.distributedsupervisor.operations.EventKey;
 import io.github.distributedsupervisor.operations.MessageOperations;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -34,6 +38,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PostgresEventCostsIT {
     private static final int WATCHED_SECONDS = 10;
+
+    /** The counts for the meters have pauses that grow with the rows, and one of them may fall into a period. */
+    private static final int FOR_COUNTS = 150;
+
     private static final AtomicInteger HANDLED = new AtomicInteger();
 
     private final List<ConfigurableApplicationContext> nodes = new ArrayList<>();
@@ -64,7 +72,7 @@ class PostgresEventCostsIT {
     @BeforeAll
     void start() {
         servers = new PostgresServers();
-        servers.restart("-c shared_preload_libraries=pg_stat_statements -c fsync=off");
+        servers.restart("-c shared_preload_libraries=pg_stat_statements -c fsync=off -c autovacuum=off");
         sql = new JdbcTemplate(new SingleConnectionDataSource(servers.url(), "postgres", "", true));
         sql.execute("CREATE EXTENSION pg_stat_statements");
         for (int i = 0; i < 2; i++) {
@@ -131,7 +139,7 @@ class PostgresEventCostsIT {
         work.run();
         List<Long> pages = sql.query(
                 "SELECT shared_blks_hit + shared_blks_read AS pages, calls, query FROM pg_stat_statements"
-                        + " WHERE query LIKE '%supervised_message%' AND query NOT LIKE '%pg_%' || 'index%' ORDER BY pages DESC",
+                        + " WHERE query LIKE '%supervised_message%' ORDER BY pages DESC",
                 (row, number) -> {
                     if (number < 4) {
                         System.out.println(
@@ -144,12 +152,13 @@ class PostgresEventCostsIT {
         return each;
     }
 
-    /** A count needs a period, because it is about what does not happen. The first one lets the nodes learn. */
+    /** A count needs a period, because it is about what does not happen. What the nodes still have to learn can only add to it. */
     private long idle(String what) {
-        Runnable period =
-                () -> soon().pollDelay(Duration.ofSeconds(WATCHED_SECONDS)).until(() -> true);
-        period.run();
-        return pagesOf("a second beside " + what, WATCHED_SECONDS, period);
+        return pagesOf("a second beside " + what, WATCHED_SECONDS, () -> pass(WATCHED_SECONDS));
+    }
+
+    private static void pass(int seconds) {
+        soon().pollDelay(Duration.ofSeconds(seconds)).until(() -> true);
     }
 
     private long ofHealthyEvent(String what) {
@@ -162,8 +171,17 @@ class PostgresEventCostsIT {
         });
     }
 
+    /** Copies the failure of the first key, because thousands of attempts would take long. */
     private void holdKeys(int from, int to) {
-        publish(IntStream.range(2 * from, 2 * to).mapToObj(i -> new Notice("broken" + i / 2, i % 2 == 0)));
+        messages().pause("webhook");
+        pass(2);
+        publish(IntStream.range(from, to).mapToObj(i -> new Notice("broken" + i, true)));
+        sql.execute(
+                "UPDATE supervised_message m SET (due_at, attempts, retry_at, failure) = (f.due_at, f.attempts, f.retry_at, f.failure)"
+                        + " FROM (SELECT * FROM supervised_message WHERE failure IS NOT NULL LIMIT 1) f WHERE m.id IN"
+                        + " (SELECT min(id) FROM supervised_message WHERE receiver = 'webhook:events' GROUP BY event_key)");
+        publish(IntStream.range(from, to).mapToObj(i -> new Notice("broken" + i, false)));
+        messages().resume("webhook");
         soon().until(() -> messages().retryingByType().getOrDefault("webhook", 0L) == to);
     }
 
@@ -172,39 +190,70 @@ class PostgresEventCostsIT {
         holdKeys(0, 1);
         long idle = idle("one waiting key");
         long event = ofHealthyEvent("one waiting key");
-        for (int keys : List.of(100, 1_000)) {
-            holdKeys(keys == 100 ? 1 : 100, keys);
-            idle(keys + " waiting keys");
-            ofHealthyEvent(keys + " waiting keys");
+        int held = 1;
+        for (int keys : List.of(200, 2_000)) {
+            holdKeys(held, keys);
+            held = keys;
+            soon().untilAsserted(() -> assertThat(idle(keys + " waiting keys")).isLessThan(idle + FOR_COUNTS));
+            assertThat(ofHealthyEvent(keys + " waiting keys")).isLessThan(event + FOR_COUNTS);
         }
+
+        // one of the nodes does not have the listener, and a round of all keys would come only after many minutes
+        for (ConfigurableApplicationContext node : nodes) {
+            MessageOperations own =
+                    node.getBean(DistributedSupervisor.class).operations().messages();
+            awaitHandled(() -> own.discardAll(EventKey.of("webhook", "broken" + (2 + nodes.indexOf(node)))));
+        }
+        awaitHandled(() -> supervisor().events().after(Duration.ofSeconds(5)).publish(new Notice("later", false)));
+        awaitHandled(() -> nodes.get(0).getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+            nodes.get(0).publishEvent(new Notice("late", false));
+            for (int i = 0; i < 5; i++) {
+                nodes.get(1).publishEvent(new Notice("broken0", false));
+                pass(1);
+            }
+        }));
     }
 
-    @Test
-    void anEventCostsTheSameWhateverTheBacklogOfItsKey() {
-        for (int backlog : List.of(10_000, 100_000)) {
-            messages().pause("booking");
-            publish(IntStream.range(0, 20).mapToObj(i -> new Booking("account" + i % 5)));
-            multiply(backlog);
-            int before = HANDLED.get();
-            messages().resume("booking");
-            soon().until(() -> HANDLED.get() > before + 50);
-            long began = System.nanoTime();
-            pagesOf(
-                    "of an event in a backlog of " + backlog,
-                    300,
-                    () -> soon().until(() -> HANDLED.get() > before + 350));
-            System.out.println("SEEN ms " + (System.nanoTime() - began) / 1000000);
-            clear();
-        }
+    private void awaitHandled(Runnable cause) {
+        int before = HANDLED.get();
+        cause.run();
+        soon().until(() -> HANDLED.get() > before);
+    }
+
+    /** The server has planned each statement for an almost empty table, and does not analyze it again in time. */
+    @ParameterizedTest
+    @ValueSource(ints = {5_000, 50_000})
+    void anEventCostsTheSameWhateverTheBacklogOfItsKey(int backlog) {
+        sql.execute("VACUUM ANALYZE supervised_message");
+        IntStream.range(0, 30).forEach(i -> awaitHandled(() -> nodes.get(0).publishEvent(new Booking("account"))));
+        messages().pause("booking");
+        pass(3);
+        publish(IntStream.range(0, 20).mapToObj(i -> new Booking("account" + i % 5)));
+        multiply(backlog);
+        pass(5);
+
+        int before = HANDLED.get();
+        messages().resume("booking");
+        soon().until(() -> HANDLED.get() > before + 25);
+        pass(3);
+        int from = HANDLED.get();
+        long pages = pagesOf(
+                "of events in a backlog of " + backlog, 1, () -> soon().until(() -> HANDLED.get() > from + 100));
+
+        assertThat(pages / (HANDLED.get() - from)).isLessThan(100);
     }
 
     @Test
     void delayedEventsCostNothingUntilTheyAreDue() {
         supervisor().events().after(Duration.ofDays(1)).publish(new Notice("later", false));
-        for (int delayed : List.of(10_000, 90_000)) {
+        for (int delayed : List.of(5_000, 45_000)) {
             multiply(delayed);
-            idle(delayed + " delayed events");
-            pagesOf("of a purge", 1, () -> supervisor().operations().purge("nobody"));
+            sql.execute("ANALYZE supervised_message");
+            pass(5);
+            soon().untilAsserted(() ->
+                    assertThat(idle(delayed + " more delayed events")).isLessThan(FOR_COUNTS));
+            assertThat(pagesOf("of a purge", 1, () -> supervisor().operations().purge("nobody")))
+                    .isLessThan(FOR_COUNTS);
         }
     }
 }

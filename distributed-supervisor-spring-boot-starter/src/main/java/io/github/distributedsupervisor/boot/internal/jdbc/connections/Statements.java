@@ -42,6 +42,7 @@ public final class Statements {
     private static final int MARGIN_MILLIS = 500;
 
     private static final long CHECK_MILLIS = 250;
+    private static final int PLAN_MARKS = 16;
 
     /** Of MySQL and MariaDB. */
     private static final int SYNTAX_ERROR = 1064;
@@ -64,6 +65,9 @@ public final class Statements {
     /** Begins the comment by which this node, and an administrator, find its statements on the server. */
     private final String mark =
             "/* distributed-supervisor " + UUID.randomUUID().toString().substring(0, 8) + " ";
+
+    private final AtomicLong replans = new AtomicLong();
+    private volatile String planMark = "";
 
     private final AtomicLong checkedNanos = new AtomicLong(System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
 
@@ -91,6 +95,19 @@ public final class Statements {
             fitted = known;
         }
         return known;
+    }
+
+    /**
+     * Changes the text of each statement, so that the server plans it again. A text may come back, because a table that has shrunk and
+     * grown that often was analyzed meanwhile, which drops all plans.
+     */
+    public void planAgain() {
+        planMark = " /* plan " + replans.incrementAndGet() % PLAN_MARKS + " */ ";
+    }
+
+    /** The part of a statement that {@link #planAgain} changes. It is a comment, or empty. */
+    public String planMark() {
+        return planMark;
     }
 
     /** What stands for an empty text in the database. Parameters are converted to it. */
@@ -306,7 +323,7 @@ public final class Statements {
         private <T> T execute(Place place, String sql, Object[] values, Result<T> result) throws SQLException {
             Link link = place.link();
             link.limitAnswers(seconds * 1_000 + MARGIN_MILLIS);
-            String comment = canListStatements() ? commentOf(place) : "";
+            String comment = canListStatements() ? commentOf(place) + planMark : "";
             boolean postgres = dialect == Dialect.POSTGRESQL;
             boolean bringsSettings = postgres && !(link.isSetForWrites && usesSession);
             String text = bringsSettings

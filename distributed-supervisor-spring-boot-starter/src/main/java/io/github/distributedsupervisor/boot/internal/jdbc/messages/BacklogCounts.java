@@ -6,6 +6,7 @@ import static io.github.distributedsupervisor.boot.internal.jdbc.messages.DueMes
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.ConnectionPurpose;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements;
 import io.github.distributedsupervisor.boot.internal.jdbc.schema.IndexHints;
+import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.TransactionDialect;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +32,14 @@ import org.jspecify.annotations.Nullable;
  * Counts the messages by type. For the meters, it reuses the count of those that stand still: the due messages of a
  * halted type, and those of a receiver that its first message holds back. It counts them again when one of them moves,
  * when more have come, and after five minutes, because it does not see all that an operator does on another node.
+ * Each other part of the table that can be large has a {@link PacedCount}, so that many delayed messages keep no dead letter from the meters.
  */
 final class BacklogCounts {
 
-    /** Fewer due messages are always counted. */
-    private static final int MANY = 500;
+    /** The retries and delays that end within this time are counted apart from the later ones. */
+    private static final long SOON_MILLIS = PacedCount.LONGEST_MILLIS;
 
-    /** With so many receivers, all is counted. */
+    /** With so many receivers, all due messages are counted together. */
     private static final int MOST_RECEIVERS = 200;
 
     private static final int MOST_HELD = 20;
@@ -47,11 +50,20 @@ final class BacklogCounts {
     private static final long MILLIS_PER_MESSAGE = 2;
 
     private static final long LONGEST_PAUSE_MILLIS = 60_000;
-    private static final String COLUMNS = "SELECT receiver, due_at, due_since, retry_at FROM ";
 
     private final DueMessages rows;
     private final ReceiverWalk walk;
-    private volatile boolean hadMany;
+    private final PacedCount soon = new PacedCount();
+    private final PacedCount later = new PacedCount();
+    private final PacedCount deadEvents = new PacedCount();
+    private final PacedCount refused = new PacedCount();
+    private final PacedCount allDue = new PacedCount();
+    private final Map<String, PacedCount> ofListeners = new ConcurrentHashMap<>();
+
+    /** The due time at which the later messages begin. */
+    private volatile long laterFrom;
+
+    private volatile Map<String, MessageBacklog> last = Map.of();
     private volatile @Nullable Count reused;
 
     /** The messages that stand still. It equals an earlier value while none of their first messages has moved. */
@@ -81,50 +93,90 @@ final class BacklogCounts {
         return count(now, new Sql(rows.table() + Owner.WHERE, rows.owner().key()));
     }
 
-    /** The last condition is true for each message. It lets PostgreSQL use its three partial indexes. */
     MessageBacklog of(String receiver, long now) {
-        String which = " AND receiver = ? AND (due_at = 0 OR due_at > 0 OR failure IS NOT NULL)";
+        String which = " AND " + JdbcMessageTable.TO_RECEIVER;
         Sql source = Sql.of(rows.table() + Owner.WHERE + which, rows.owner().key(), receiver);
         return MessageTable.sum(count(now, source).values());
     }
 
     /** See {@link MessageTable#recentBacklog}. Use it inside {@link IndexHints#run}. */
     Map<String, MessageBacklog> recent(long now, Types types) {
-        Map<String, MessageBacklog> counted = hadMany ? inParts(now, types) : null;
-        if (counted == null) {
+        if (PacedCount.rowsIn(last) < PacedCount.MANY) {
             forget();
-            counted = all(now);
+            later.forget();
+            last = all(now);
+        } else {
+            Map<String, MessageBacklog> total = countNotDue(now);
+            addDue(total, now, types);
+            last = total;
         }
-        hadMany = MessageTable.sum(counted.values()).due() >= MANY;
-        return counted;
+        return last;
     }
 
-    /** For a change that the next count would not notice. */
+    /** An operator has changed messages. */
     void forget() {
+        forgetDue();
+        List.of(soon, deadEvents, refused, allDue).forEach(PacedCount::forget);
+        ofListeners.clear();
+    }
+
+    /** For a change of the messages that stand still, which the next count would not notice. */
+    void forgetDue() {
         reused = null;
     }
 
-    /** Null when that would save nothing. */
-    private @Nullable Map<String, MessageBacklog> inParts(long now, Types types) {
+    /** @param total has the messages that are not due */
+    private void addDue(Map<String, MessageBacklog> total, long now, Types types) {
         List<Head> heads = walk.heads("", MOST_RECEIVERS, types);
+        Sql due = new Sql(rows.byDueTime() + DUE, rows.owner().key());
         if (heads.size() == MOST_RECEIVERS) {
-            return null;
+            add(total, now, paced(allDue, now, due, "id", rows.inOrder()));
+            return;
         }
+        allDue.forget();
         Standing standing = standingAmong(heads, types);
         List<String> moving = heads.stream()
                 .map(Head::receiver)
                 .filter(receiver -> !standing.has(receiver))
-                .toList();
-        if (moving.size() == heads.size()) {
-            return null;
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (moving.size() < heads.size()) {
+            Count still = countOf(standing, now, rowsOf(standing, total));
+            still.byType().forEach((type, backlog) -> add(total, type, olderBy(now - still.at(), backlog)));
         }
-        Map<String, MessageBacklog> total = new HashMap<>(countNotDue(now));
-        Count still = countOf(standing, now, rowsOf(standing, total));
-        still.byType().forEach((type, backlog) -> add(total, type, olderBy(now - still.at(), backlog)));
+        List<String> busy = moving.stream().filter(this::isBusyListener).toList();
+        ofListeners.keySet().retainAll(busy);
+        for (String listener : busy) {
+            PacedCount count = ofListeners.computeIfAbsent(listener, name -> new PacedCount());
+            Sql own = due.and(Sql.of(DueMessages.OF_RECEIVER, listener, listener));
+            add(total, now, paced(count, now, own, "id", rows.inOrder()));
+        }
+        moving.removeAll(busy);
         if (!moving.isEmpty()) {
             countDue(now, dialect().hasReceiver(moving)).forEach((type, backlog) -> add(total, type, backlog));
         }
-        return total;
+    }
+
+    private boolean isBusyListener(String receiver) {
+        return ReadyHeads.isListener(receiver)
+                && last.getOrDefault(MessageTable.typeOf(receiver), MessageBacklog.NONE)
+                                .due()
+                        >= PacedCount.MANY;
+    }
+
+    /** @param order that of the part's index, in which the column tells its first and its last row */
+    private PacedCount.Count paced(PacedCount count, long now, Sql part, String column, String order) {
+        String end = "(SELECT " + column + " FROM " + part.text() + "#"
+                + rows.statements().dialect().limit(1) + ")";
+        String ends =
+                end.replace("#", order) + " UNION ALL " + end.replace("#", order.replace(",", " DESC,") + " DESC");
+        return count.get(
+                now,
+                () -> reads().query(ends, (row, number) -> row.getLong(1), part.values(), part.values()),
+                () -> count(now, part));
+    }
+
+    private static void add(Map<String, MessageBacklog> total, long now, PacedCount.Count count) {
+        count.byType().forEach((type, backlog) -> add(total, type, olderBy(now - count.at(), backlog)));
     }
 
     private Standing standingAmong(List<Head> heads, Types types) {
@@ -200,7 +252,7 @@ final class BacklogCounts {
                 backlog.delayed(),
                 backlog.deadLetters(),
                 backlog.refused(),
-                backlog.oldestDue().plusMillis(millis));
+                backlog.oldestDue().plusMillis(backlog.due() + backlog.deadLetters() > 0 ? millis : 0));
     }
 
     private static void add(Map<String, MessageBacklog> total, String type, MessageBacklog part) {
@@ -211,16 +263,35 @@ final class BacklogCounts {
         return count(now, new Sql(rows.byDueTime() + DUE, rows.owner().key()).and(which));
     }
 
-    /** Each part of the union fits one of PostgreSQL's partial indexes. */
+    /** Each part fits one of PostgreSQL's partial indexes. */
     private Map<String, MessageBacklog> countNotDue(long now) {
-        String select = COLUMNS + rows.byDueTime();
-        return count(
+        if (laterFrom - now < SOON_MILLIS || laterFrom - now > 2 * SOON_MILLIS) {
+            laterFrom = now + 2 * SOON_MILLIS;
+            soon.forget();
+            later.forget();
+        }
+        Map<String, MessageBacklog> total = new HashMap<>(count(now, dueBetween(1, now)));
+        String byTime = " ORDER BY due_at";
+        add(total, now, paced(soon, now, dueBetween(now + 1, laterFrom - 1), "due_at", byTime));
+        add(total, now, paced(later, now, dueBetween(laterFrom, MessageFailure.NEVER - 1), "due_at", byTime));
+        add(
+                total,
                 now,
-                Sql.of(
-                        "(" + select + DueMessages.DELAYED + " UNION ALL " + select + Owner.WHERE
-                                + " AND due_at <= -1 AND failure IS NOT NULL AND retry_at < 0) m",
-                        rows.owner().key(),
-                        rows.owner().key()));
+                paced(deadEvents, now, dueBetween(MessageFailure.NEVER, MessageFailure.NEVER), "due_at", byTime));
+        Sql ofRefused = new Sql(
+                rows.byDueTime() + Owner.WHERE + " AND due_at <= -1 AND failure IS NOT NULL AND retry_at < 0",
+                rows.owner().key());
+        boolean postgres = rows.statements().dialect() == Dialect.POSTGRESQL;
+        add(total, now, paced(refused, now, ofRefused, "due_at", postgres ? " ORDER BY retry_at" : byTime));
+        return total;
+    }
+
+    private Sql dueBetween(long from, long to) {
+        return Sql.of(
+                rows.byDueTime() + DueMessages.DELAYED + " AND due_at BETWEEN ? AND ?",
+                rows.owner().key(),
+                from,
+                to);
     }
 
     private Map<String, MessageBacklog> count(long now, Sql source) {

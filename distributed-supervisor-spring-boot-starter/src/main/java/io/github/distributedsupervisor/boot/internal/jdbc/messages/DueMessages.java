@@ -21,7 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the due messages of one receiver, and has the statements of a listener. */
 record DueMessages(
-        Statements statements, String table, Owner owner, Owner pauses, IndexHints hints, EventBookmarks bookmarks)
+        Statements statements,
+        String table,
+        Owner owner,
+        Owner pauses,
+        IndexHints hints,
+        EventBookmarks bookmarks,
+        KeyNotes notes)
         implements EventRows {
 
     /** A larger message is read alone. */
@@ -44,7 +50,7 @@ record DueMessages(
     private static final String COLUMNS = "SELECT id, receiver, due_since, attempts, retry_at, failure, ";
 
     /** The range leaves the planner only one index. With an equality, it may prefer to read all messages by their ids. */
-    private static final String OF_RECEIVER = "receiver >= ? AND receiver <= ?";
+    static final String OF_RECEIVER = "receiver >= ? AND receiver <= ?";
 
     @Override
     public List<StoredMessage> due(String receiver, Set<Long> except, boolean withRetries, int limit) {
@@ -88,16 +94,36 @@ record DueMessages(
 
     /** See {@link KeyRows#newest}. */
     List<Long> newestKeys(String receiver, int limit) {
-        String backwards = inOrder().replace(",", " DESC,") + " DESC";
         List<Long> keys = hints.run(() -> statements
                 .of(ConnectionPurpose.BACKGROUND_READ)
                 .query(
-                        "SELECT event_key FROM " + byDueTime() + DUE + " AND " + OF_RECEIVER + backwards + limit(limit),
+                        "SELECT event_key FROM " + byDueTime() + DUE + " AND " + OF_RECEIVER + backwards()
+                                + limit(limit),
                         (row, number) -> row.getLong(1),
                         owner.key(),
                         receiver,
                         receiver));
         return keys.stream().filter(key -> key != KeyRows.NONE).toList();
+    }
+
+    /** See {@link KeyRows#changesAfter}. */
+    List<KeyRows.Change> changesAfter(String receiver, long id, int limit) {
+        Sql range = range(receiver, id == 0 ? 0 : id + 1);
+        return hints.run(() -> {
+            // backwards, PostgreSQL would not stop at the id
+            String order = id == 0 ? backwards() : inOrder();
+            String rest = " FROM " + byDueTime() + DUE + " AND " + range.text() + order + limit(limit) + ")";
+            return statements
+                    .of(ConnectionPurpose.BACKGROUND_READ)
+                    .query(
+                            "(SELECT id, event_key, 0" + rest + " UNION ALL (SELECT id, event_key, 1" + rest,
+                            (row, number) -> new KeyRows.Change(row.getLong(1), row.getLong(2), row.getInt(3) == 1),
+                            List.of(owner.key(), range.values(), notes.owner.key(), range.values()));
+        });
+    }
+
+    private String backwards() {
+        return inOrder().replace(",", " DESC,") + " DESC";
     }
 
     /** Only a comparison of rows lets PostgreSQL begin at an id within the range. */
@@ -137,7 +163,7 @@ record DueMessages(
     }
 
     /** H2 follows an index only if the order names all its columns. */
-    private String inOrder() {
+    String inOrder() {
         return " ORDER BY " + (isH2() ? "cluster_name, supervisor_name, due_at, " : "") + "receiver, id";
     }
 
@@ -259,6 +285,19 @@ record DueMessages(
                 .of(ConnectionPurpose.BACKGROUND_READ)
                 .query(ids.text(), (row, number) -> row.getLong(1), ids.values());
         return found.isEmpty() ? 0 : writes.change(change.and(dialect().hasId(found)));
+    }
+
+    /** Like {@link #changeSelected}, and returns the ids of the rows that it may have changed. */
+    List<Long> changeAndList(Sql change, Sql ids) {
+        Statements.Runner writes = statements.of(ConnectionPurpose.BACKGROUND_WRITE);
+        if (statements.dialect() == Dialect.POSTGRESQL) {
+            Sql both = change.and(Sql.of("id = ANY (ARRAY(" + ids.text() + "))", ids.values()));
+            return writes.query(both.text() + " RETURNING id", (row, number) -> row.getLong(1), both.values());
+        }
+        List<Long> found = statements
+                .of(ConnectionPurpose.BACKGROUND_READ)
+                .query(ids.text(), (row, number) -> row.getLong(1), ids.values());
+        return found.isEmpty() || writes.change(change.and(dialect().hasId(found))) == 0 ? List.of() : found;
     }
 
     static List<?> keyOf(StoredMessage message) {

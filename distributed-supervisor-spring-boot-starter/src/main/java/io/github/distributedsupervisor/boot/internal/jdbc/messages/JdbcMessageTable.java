@@ -18,8 +18,8 @@ import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.TransactionDialect;
-import io.github.distributedsupervisor.internal.bridge.DurableListener;
 import io.github.distributedsupervisor.internal.bridge.EventRows;
+import io.github.distributedsupervisor.internal.bridge.KeyRows;
 import io.github.distributedsupervisor.internal.bridge.MessageFailure;
 import io.github.distributedsupervisor.internal.bridge.MessagePolicies;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
@@ -57,7 +57,8 @@ public final class JdbcMessageTable implements MessageTable {
     private static final String RETRYING = FAILED + " AND retry_at >= 0 AND retry_at < " + MessageFailure.NEVER;
 
     /** The last condition is true for each message. It lets PostgreSQL use its three partial indexes. */
-    private static final String TO_RECEIVER = "receiver = ? AND (due_at = 0 OR due_at > 0 OR failure IS NOT NULL)";
+    static final String TO_RECEIVER =
+            "receiver = ? AND (due_at = 0 OR due_at > 0 OR (failure IS NOT NULL AND retry_at < 0))";
 
     private final Statements statements;
     private final Tables tables;
@@ -66,6 +67,8 @@ public final class JdbcMessageTable implements MessageTable {
     private final ReceiverWalk walk;
     private final BacklogCounts counts;
     private final NamedMessages names;
+    private final KeyNotes notes;
+    private final TableGrowth growth;
     private final String table;
     private final Owner owner;
     private final Dialect dialect;
@@ -116,11 +119,13 @@ public final class JdbcMessageTable implements MessageTable {
         this.dialect = statements.dialect();
         this.forms = place.dialect;
         this.policies = policies;
-        this.rows = new DueMessages(
-                statements, table, owner, pauses, new IndexHints(statements, table), new EventBookmarks());
+        IndexHints hints = new IndexHints(statements, table);
+        this.notes = new KeyNotes(statements, table, owner, hints);
+        this.rows = new DueMessages(statements, table, owner, pauses, hints, new EventBookmarks(), notes);
+        this.growth = new TableGrowth();
         this.walk = new ReceiverWalk(rows);
         this.counts = new BacklogCounts(rows, walk);
-        this.names = new NamedMessages(rows, NamedMessages.markersOf(owner), counts::forget);
+        this.names = new NamedMessages(rows, NamedMessages.markersOf(owner), counts::forgetDue);
         this.sender = sender;
     }
 
@@ -138,7 +143,12 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public boolean insertInTransaction(NewMessage message, Runnable committed) {
-        return sender.insert(inserts, message, committed);
+        return sender.insert(
+                inserts,
+                message,
+                message.key() == KeyRows.NONE || message.delayed()
+                        ? committed
+                        : notes.afterCommit(message.receiver(), committed));
     }
 
     @Override
@@ -201,8 +211,8 @@ public final class JdbcMessageTable implements MessageTable {
     }
 
     /** In the transaction that has handled them. They have one receiver. */
-    public static Sql deletion(TablePlace place, List<StoredMessage> messages) {
-        String delete = place.dialect.deleteByIds(place.message);
+    public static Sql deletion(Statements statements, TablePlace place, List<StoredMessage> messages) {
+        String delete = place.dialect.deleteByIds(place.message) + statements.planMark();
         if (messages.size() == 1) {
             return new Sql(delete + THIS_ONE, keyOf(messages.get(0)));
         }
@@ -296,8 +306,7 @@ public final class JdbcMessageTable implements MessageTable {
                 + dialect.limit(1);
         List<String> others = List.of(pauses.supervisor(), names.markers().supervisor());
         try {
-            return exists(ConnectionPurpose.BACKGROUND_READ)
-                    && statements.of(ConnectionPurpose.BACKGROUND_READ).exists(sql, owner.key(), others);
+            return exists(ConnectionPurpose.BACKGROUND_READ) && hasRow(Sql.of(sql, owner.key(), others));
         } catch (DataAccessException e) {
             exists = false;
             if (MessageInserts.isDenied(e.getCause()) && !exists(ConnectionPurpose.BACKGROUND_READ)) {
@@ -307,20 +316,32 @@ public final class JdbcMessageTable implements MessageTable {
         }
     }
 
+    /** Each sweep asks this, so it also watches the size of the table. */
+    private boolean hasRow(Sql query) {
+        Statements.Runner reads = statements.of(ConnectionPurpose.BACKGROUND_READ);
+        if (dialect != Dialect.POSTGRESQL) {
+            return reads.exists(query.text(), query.values());
+        }
+        Map.Entry<Boolean, Long> found = reads.query(
+                        "SELECT EXISTS (" + query.text() + "), pg_relation_size(to_regclass(?))",
+                        (row, number) -> Map.entry(row.getBoolean(1), row.getLong(2)),
+                        query.values(),
+                        table)
+                .get(0);
+        if (growth.outdatesPlans(found.getValue())) {
+            statements.planAgain();
+        }
+        return found.getKey();
+    }
+
     @Override
     public boolean explain(String type, String cause) {
         String some = "SELECT id FROM " + table + DUE + " AND failure IS NULL AND " + TYPE + " = ?"
                 + dialect.limit(RELEASED_AT_ONCE) + forms.unlessLocked();
+        String change = forms.updateByIds(table) + " SET failure = ? WHERE failure IS NULL";
         return StorableText.write(
                 cause,
-                text -> updateBatch(
-                        "failure = ? WHERE failure IS NULL", List.of(text), some, List.of(owner.key(), type)));
-    }
-
-    /** Returns whether the batch was full. */
-    private boolean updateBatch(String change, List<?> values, String ids, List<?> ofIds) {
-        Sql update = new Sql(forms.updateByIds(table) + " SET " + change, values);
-        return rows.changeSelected(update, new Sql(ids, ofIds)) == RELEASED_AT_ONCE;
+                text -> rows.changeSelected(Sql.of(change, text), Sql.of(some, owner.key(), type)) == RELEASED_AT_ONCE);
     }
 
     @Override
@@ -336,7 +357,16 @@ public final class JdbcMessageTable implements MessageTable {
                 : forms.unlessLocked();
         String due = "SELECT id FROM " + rows.byDueTime() + DueMessages.DELAYED + " AND due_at <= ? ORDER BY due_at"
                 + dialect.limit(RELEASED_AT_ONCE) + unlessLocked;
-        return updateBatch("due_at = 0 WHERE due_at > 0 AND due_at <= ?", List.of(now), due, List.of(owner.key(), now));
+        List<Long> released = rows.changeAndList(
+                Sql.of(forms.updateByIds(table) + " SET due_at = 0 WHERE due_at + 0 BETWEEN 1 AND ?", now),
+                Sql.of(due, owner.key(), now));
+        notes.released(released);
+        return released.size() == RELEASED_AT_ONCE;
+    }
+
+    @Override
+    public void updateNotes() {
+        notes.update();
     }
 
     @Override
@@ -452,15 +482,7 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public List<StoredMessage> search(byte[] text, byte[] markOfEvents, long after, int limit) {
-        String position = "POSITION(? IN " + DueMessages.BEGINNING + ")";
-        return rows.beginnings(
-                Owner.WHERE + " AND id > ? AND (" + position + " > 0 OR (receiver LIKE ? AND " + position
-                        + " = 0)) ORDER BY id" + dialect.limit(limit),
-                owner.key(),
-                after,
-                text,
-                "%:" + DurableListener.ID,
-                markOfEvents);
+        return new OriginSearch(rows).after(after, text, markOfEvents, limit);
     }
 
     /** The sum keeps the planner from reading all messages by their ids. */
@@ -526,13 +548,13 @@ public final class JdbcMessageTable implements MessageTable {
 
     @Override
     public void clear() {
-        List.of(owner, pauses, names.markers()).forEach(whose -> deleteWhere(whose, Sql.of("1 = 1")));
+        List.of(owner, pauses, names.markers(), notes.owner).forEach(whose -> deleteWhere(whose, Sql.of("1 = 1")));
     }
 
     private int change(String change, List<Long> ids) {
-        int changed = statements
-                .once(ConnectionPurpose.BACKGROUND_WRITE)
-                .change(new Sql(change, owner.key()).and(forms.hasId(ids)));
+        Sql statement = new Sql(change, owner.key()).and(forms.hasId(ids));
+        int changed = notes.around(
+                ids, () -> statements.once(ConnectionPurpose.BACKGROUND_WRITE).change(statement));
         counts.forget();
         return changed;
     }

@@ -222,6 +222,11 @@ record KeyedMessages(DueMessages due) implements KeyRows {
     }
 
     @Override
+    public List<Change> changesAfter(String receiver, long id, int limit) {
+        return due.changesAfter(receiver, id, limit);
+    }
+
+    @Override
     public List<Long> newest(String receiver, int limit) {
         return due.newestKeys(receiver, limit);
     }

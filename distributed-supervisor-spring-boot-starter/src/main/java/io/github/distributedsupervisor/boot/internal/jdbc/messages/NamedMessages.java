@@ -152,8 +152,8 @@ record NamedMessages(DueMessages due, Owner markers, Runnable deleted) {
 
     /** Deletes those that cannot be in an attempt. The sums keep the planner to the ids. */
     private int deleteWaiting(List<Long> ids, long now) {
-        int count = change(
-                Sql.of(dialect().deleteByIds(due.table()) + " WHERE (due_at + 0 <> 0 OR retry_at + 0 > ?)", now), ids);
+        Sql deletion = Sql.of(dialect().deleteByIds(due.table()) + " WHERE (due_at + 0 <> 0 OR retry_at + 0 > ?)", now);
+        int count = due.notes().around(ids, () -> change(deletion, ids));
         if (count > 0) {
             deleted.run();
         }

@@ -10,7 +10,8 @@
  * types that are paused or unknown. Their rows stay as they are, so a resume on any node changes only the row of the
  * pause. A message that waits for its retry keeps {@code due_at = 0}, because it must hold back the later ones.
  * {@code BacklogCounts} reuses the count of what stands still, and {@code EventBookmarks} lets a listener skip deleted
- * events.
+ * events. {@code KeyNotes} spares a listener the keys that are held back, and {@code TableGrowth} keeps PostgreSQL from using the plans for
+ * an empty table beside a backlog.
  */
 @NullMarked
 package io.github.distributedsupervisor.boot.internal.jdbc.messages;

@@ -48,6 +48,21 @@ public final class IndexHints {
             "receiver",
             "id");
 
+    /** How many bytes of a row {@link #ORIGIN} has. */
+    public static final int ORIGIN_BYTES = 80;
+
+    /**
+     * The bytes of a row from its header {@code !publisher} or {@code !sender} on, which comes before anything of the application. Empty
+     * for an event with neither.
+     */
+    public static final String ORIGIN = "(COALESCE(SUBSTRING(content FROM LEAST("
+            + "NULLIF(POSITION(decode('0000000a217075626c6973686572', 'hex') IN content), 0),"
+            + " NULLIF(POSITION(decode('000000072173656e646572', 'hex') IN content), 0)) FOR " + ORIGIN_BYTES + "),"
+            + " CASE WHEN receiver LIKE '%:events' THEN decode('', 'hex') END))";
+
+    /** An optional index on PostgreSQL. */
+    static final TableIndex BY_ORIGIN = TableIndex.needed("supervised_message_origin", "", ORIGIN);
+
     private static final Logger LOGGER = LogText.logger(IndexHints.class);
 
     /** The error for an index that is missing, invisible or ignored. */
@@ -94,6 +109,13 @@ public final class IndexHints {
     /** Whether the table has its optional index. Only for PostgreSQL. */
     public boolean hasUntried() {
         return current().stream().anyMatch(index -> !index.condition().isEmpty() && index.serves(UNTRIED));
+    }
+
+    /** Whether the table has the optional index on {@link #ORIGIN}. The catalog does not tell its expression. */
+    public boolean hasOrigins() {
+        return statements.dialect() == Dialect.POSTGRESQL
+                && current().stream()
+                        .anyMatch(index -> index.usable() && index.name().equals(BY_ORIGIN.name()));
     }
 
     private List<TableIndex> current() {

@@ -143,7 +143,8 @@ final class Indexes {
                                 "supervisor_name",
                                 "retry_at"),
                         TableIndex.needed(awaited, "due_at > 0", "receiver"),
-                        IndexHints.UNTRIED);
+                        IndexHints.UNTRIED,
+                        IndexHints.BY_ORIGIN);
             case MYSQL -> List.of(IndexHints.READY);
             case H2 -> List.of(IndexHints.DUE, TableIndex.needed(awaited, "", "receiver", "due_at"));
         };

@@ -79,7 +79,7 @@ public record RowInTransaction(
         List<Sql> all = new ArrayList<>(2);
         List<Integer> expected = new ArrayList<>(2);
         if (!handled.isEmpty()) {
-            all.add(JdbcMessageTable.deletion(place, handled));
+            all.add(JdbcMessageTable.deletion(writes.statements(), place, handled));
             expected.add(handled.size());
         }
         if (row != null) {
