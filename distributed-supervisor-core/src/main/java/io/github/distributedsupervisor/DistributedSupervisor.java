@@ -244,7 +244,7 @@ public interface DistributedSupervisor extends AutoCloseable {
      * of nodes can call this at once.
      *
      * <p>It returns when the spec is saved, and does not wait for {@link Child#onStart}. A start that fails, also the first one, is
-     * repeated like that after a crash, with the {@linkplain ChildSpec#backOff back-off}. A quarantined worker starts again if its
+     * repeated like that after a crash, with the {@linkplain ChildSpec#backOff back-off}, unless the worker is temporary. A quarantined worker starts again if its
      * type or its arguments change.
      *
      * @param spec the whole spec, with the name of the worker
@@ -268,13 +268,14 @@ public interface DistributedSupervisor extends AutoCloseable {
      * after each change the list is read again. So an old list never undoes the work of a newer one. If the supplier throws an
      * exception, nothing more is changed. If one spec fails, the others are applied first, and its worker stays as it is.
      *
-     * <p>It terminates no entity, job, listener, declared child, or child that a message has created. With tenants, it terminates
-     * only workers of the current tenant, or those without a tenant if the thread has none.
+     * <p>It terminates no entity, job, listener, declared child, or child that a message has created. With tenants, it starts and
+     * terminates only workers of the current tenant, or those without a tenant if the thread has none. While two builds of the
+     * application run, a node changes only the workers that its own build runs.
      *
      * @param prefix the beginning of the names, not empty
      * @param specs reads the committed data anew each time. It is called on this thread, at least once
      * @throws IllegalArgumentException when a name lacks the prefix, or occurs twice
-     * @throws IllegalStateException in a transaction that may write, whose rows the other nodes would not see
+     * @throws IllegalStateException in a transaction, which may see other rows than the other nodes do
      * @since 0.8.0
      */
     void ensureAll(String prefix, Supplier<? extends Collection<ChildSpec>> specs);

@@ -51,7 +51,7 @@ class EnsureTest {
 
     @AfterAll
     static void stop() {
-        FeedChild.END_OF_TESTS.complete(null);
+        FeedChild.END_OF_DEAFNESS.complete(null);
         cluster.close();
     }
 
@@ -167,13 +167,20 @@ class EnsureTest {
         assertThatThrownBy(() -> one.ensureAll(
                         "bad:", () -> List.of(ChildSpec.of("unknown").name("bad:1"), spec("bad:2", "a"))))
                 .isInstanceOf(UnknownChildTypeException.class);
-        assertThatThrownBy(() -> one.ensureAll("bad:", () -> List.of(spec("good:1", "a"))))
+        assertThatThrownBy(() -> one.ensureAll("bad:", () -> List.of(spec("good:1", "a"), spec("bad:3", "a"))))
                 .hasMessageContaining("lacks the prefix");
-        assertThatThrownBy(() -> one.ensureAll("bad:", () -> List.of(spec("bad:1", "a"), spec("bad:1", "b"))))
+        assertThatThrownBy(() -> one.ensureAll(
+                        "bad:",
+                        () -> List.of(
+                                spec("bad:1", "a"),
+                                spec("bad:1", "b"),
+                                spec("bad:2", "a"),
+                                spec("bad:3", "a"),
+                                spec("bad:4", "a"))))
                 .hasMessageContaining("two specs");
         assertThatThrownBy(() -> one.ensureAll("", List::of)).hasMessageContaining("needs a prefix");
 
-        assertThat(namesWith("bad:")).containsExactly("bad:1", "bad:2");
+        assertThat(namesWith("bad:")).containsExactly("bad:1", "bad:2", "bad:3", "bad:4");
     }
 
     @Test
@@ -183,7 +190,12 @@ class EnsureTest {
             one.ensureAll("feed:", () -> List.of(spec("feed:" + tenant + ".1", "a")));
         }
         assertThatThrownBy(() -> one.ensure(spec("feed:acme.1", "b"))).isInstanceOf(OtherTenantException.class);
+        assertThatThrownBy(() -> one.ensureAll("shared:", () -> List.of(spec("shared:1", "a"))))
+                .hasMessageContaining("would be shared by all tenants");
         TENANT.remove();
+        assertThatThrownBy(() -> one.ensureAll("feed:", () -> List.of(spec("feed:acme.2", "a"))))
+                .isInstanceOf(OtherTenantException.class);
+        assertThat(namesWith("shared:")).isEmpty();
         one.ensureAll("feed:", List::of);
         assertThat(namesWith("feed:")).containsExactly("feed:acme.1", "feed:globex.1");
 
@@ -209,6 +221,26 @@ class EnsureTest {
         assertThat(call(address)).isEqualTo("b 2");
         assertThat(startsOf(address)).containsExactly("a", address, "b");
         assertThat(one.whereis(address).orElseThrow().failures()).isEmpty();
+        if (address.equals("deaf")) {
+            assertStaysUntilItsOldStartReturns(address);
+        }
+    }
+
+    private static void assertStaysUntilItsOldStartReturns(String name) {
+        SupervisorNode host = one.whereis(name).orElseThrow().node();
+        SupervisorNode target = cluster.nodes
+                .get(host.equals(cluster.nodes.get(0).self()) ? 1 : 0)
+                .self();
+        CompletableFuture<?> move =
+                CompletableFuture.runAsync(() -> one.operations().move(name, target));
+
+        await().during(Duration.ofSeconds(1)).until(() -> startsOf(name).size() == 3);
+        assertThat(call(name)).isEqualTo("b 3");
+        FeedChild.END_OF_DEAFNESS.complete(null);
+        move.join();
+        await().until(() -> startsOf(name).size() == 4);
+        assertThat(call(name)).isEqualTo("b 4");
+        assertThat(one.whereis(name).orElseThrow().node().id()).isEqualTo(target.id());
     }
 
     @Test

@@ -17,7 +17,7 @@ public class FeedChild implements Child, Stateful<Integer> {
     private static final Map<String, List<String>> STARTS = new ConcurrentHashMap<>();
 
     static final Set<String> REPAIRED = ConcurrentHashMap.newKeySet();
-    static final CompletableFuture<Void> END_OF_TESTS = new CompletableFuture<>();
+    static final CompletableFuture<Void> END_OF_DEAFNESS = new CompletableFuture<>();
 
     private final String address;
     private int calls;
@@ -46,7 +46,7 @@ public class FeedChild implements Child, Stateful<Integer> {
         } else if (address.equals("hang")) {
             new CountDownLatch(1).await();
         } else if (address.equals("deaf")) {
-            END_OF_TESTS.join();
+            END_OF_DEAFNESS.join();
         }
     }
 

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,6 +79,9 @@ class LinkedChildrenTest {
         @Override
         public void onStop(StopReason reason) {
             log(parent).add("-" + own + " " + reason);
+            if (own.startsWith("slow")) {
+                LockSupport.parkNanos(Duration.ofMillis(400).toNanos());
+            }
         }
     }
 
@@ -112,6 +117,11 @@ class LinkedChildrenTest {
                             .name();
                 case "temporary" ->
                     context.startLinked(part("d").restart(Restart.TEMPORARY)).name();
+                case "many" ->
+                    IntStream.range(0, 30)
+                            .mapToObj(i -> context.startLinked(part("slow" + i)))
+                            .toList()
+                            .size();
                 case "twice" -> context.startLinked(part("a"));
                 case "stateful" -> context.startLinked(ChildSpec.of(Whole.class).args(onCrash));
                 case "pinned" -> context.startLinked(part("d").preferredNode("any"));
@@ -143,7 +153,10 @@ class LinkedChildrenTest {
     }
 
     private static ChildSpec part(String name) {
-        return ChildSpec.of(Part.class).name(name).backOff(MOMENT, MOMENT);
+        return ChildSpec.of(Part.class)
+                .name(name)
+                .backOff(MOMENT, MOMENT)
+                .shutdown(Shutdown.timeout(Duration.ofSeconds(1)));
     }
 
     private static List<String> log(String parent) {
@@ -327,6 +340,55 @@ class LinkedChildrenTest {
         await().until(() -> log("hanging").contains("+c"));
         assertThat(supervisor.<Integer>call("hanging", "count")).isOne();
         move.join();
+    }
+
+    private static void hang(String parent, String part) {
+        GATES.put(parent, new CompletableFuture<>());
+        var unused = supervisor.callAsync("@linked:" + parent + "/" + part, "hang");
+        expect(parent, part + " hangs");
+    }
+
+    @Test
+    void oneThatIgnoresItsInterruptionGetsNoTwin() {
+        start(whole("deaf", OnCrash.RESTART_ALL));
+        hang("deaf", "c");
+
+        crash("deaf", "b");
+
+        expect("deaf", "-b CRASHED, -a HANDOFF, +a, +b");
+        await().during(Duration.ofMillis(300)).until(() -> log("deaf").isEmpty());
+        GATES.get("deaf").complete(null);
+        await().until(() -> log("deaf").contains("+c"));
+    }
+
+    @Test
+    void aParentThatHasLeftAThreadBehindStaysOnItsNode() {
+        start(whole("staying", OnCrash.RESTART_ONE));
+        hang("staying", "c");
+        assertThatThrownBy(() -> supervisor.call("staying", "crash")).isInstanceOf(ChildInvocationException.class);
+        await().until(() -> log("staying").contains("+c"));
+
+        CompletableFuture<?> move =
+                CompletableFuture.runAsync(() -> supervisor.operations().move("staying", node(0)));
+
+        await().during(Duration.ofSeconds(1))
+                .until(() -> call("staying", "a", "where").startsWith(node(1).name()));
+        GATES.get("staying").complete(null);
+        move.join();
+        await().ignoreExceptions().until(() -> call("staying", "a", "where").startsWith(node(0).name()));
+    }
+
+    @Test
+    void manySlowOnesDoNotCostTheParentItsState() {
+        start(whole("crowded", OnCrash.RESTART_ONE).shutdown(Shutdown.timeout(Duration.ofSeconds(2))));
+        supervisor.call("crowded", "many");
+        supervisor.cast("crowded", "count");
+        assertThat(supervisor.<Integer>call("crowded", "count")).isOne();
+
+        supervisor.operations().move("crowded", node(0));
+
+        assertThat(supervisor.<Integer>call("crowded", "count")).isOne();
+        assertThat(log("crowded")).contains("- HANDOFF");
     }
 
     @Test

@@ -212,6 +212,22 @@ public record TenantScope(ChildTypes types, CallerContexts contexts, Predicate<S
         }
     }
 
+    /** Refuses a worker unless it has the tenant of the current thread, or both have none. Only then may the thread also end it. */
+    public void requireTenantOf(String name, String type) {
+        if (!tenants().exist()) {
+            return;
+        }
+        String owner = contexts.derivedTenant(type, name);
+        String tenant = current();
+        if (owner == null && tenant != null) {
+            throw refusal(
+                    name,
+                    "would be shared by all tenants. Put the tenant into its id and declare that with deriveContext, or"
+                            + " call ensureAll without a tenant");
+        }
+        requireSame(name, owner, tenant);
+    }
+
     /** The spec of a child that a tenant starts, under the name that it is stored with. Runs no user code. */
     public StoredSpec startedBy(@Nullable String tenant, Address child, StoredSpec spec) {
         OwnerNote owner = child.owner();

@@ -374,7 +374,8 @@ final class ChildLife {
             leave(child, departures.rest(), NO_REPLY);
             return;
         }
-        String other = next == CrashRestarts.Next.RESTART ? null : parts.node().nextNodeFor(child.record());
+        boolean stays = next == CrashRestarts.Next.RESTART || abandoned.threadsOf(child) != null;
+        String other = stays ? null : parts.node().nextNodeFor(child.record());
         if (other == null) {
             child.startsAgain();
             startProcess(child);
@@ -442,8 +443,12 @@ final class ChildLife {
 
     /** Completes when the process has stopped. */
     private CompletableFuture<?> stopAndLeave(HostedChild child, Departure departure, Consumer<NodeReply> replyTo) {
-        child.leaves();
         Stop stop = departure.stop();
+        if (stop != null && stop.mayStay() && threadsInTheWay(child, departure) != null) {
+            replyTo.accept(NodeReply.RETRY);
+            return CompletableFuture.completedFuture(null);
+        }
+        child.leaves();
         if (stop == null) {
             events.notRenewed(child, departure.kind().usualReason());
             letGo(child, departure, null, replyTo);
@@ -462,6 +467,15 @@ final class ChildLife {
                             }
                         },
                         next);
+    }
+
+    /** The threads of earlier instances, if the child could start on another node after this departure. Null for none. */
+    private @Nullable CompletableFuture<?> threadsInTheWay(HostedChild child, Departure departure) {
+        String target = departure.target();
+        boolean elsewhere = departure.kind().isOwned()
+                && departure.kind().keepsState()
+                && (target == null || !child.record().hostedBy(target));
+        return elsewhere ? abandoned.threadsOf(child) : null;
     }
 
     /** Seals the mailbox, and stops the process after its current message. Completes on the control thread. */
@@ -530,6 +544,13 @@ final class ChildLife {
 
     /** Writes the last change and forgets the child. One that this node does not own any more is forgotten first. */
     private void letGo(HostedChild child, Departure departure, byte @Nullable [] state, Consumer<NodeReply> replyTo) {
+        CompletableFuture<?> threads = threadsInTheWay(child, departure);
+        if (threads != null && !threads.isDone()) {
+            replyTo.accept(NodeReply.RETRY); // the coordinator must not wait for this child
+            var unused =
+                    threads.whenCompleteAsync((idle, failure) -> letGo(child, departure, state, NO_REPLY), control);
+            return;
+        }
         UnaryOperator<ChildRecord> change = departure.change().with(state);
         switch (departure.kind()) {
             case SLEEP, SHUTDOWN -> write(child, change, () -> forget(child, null));

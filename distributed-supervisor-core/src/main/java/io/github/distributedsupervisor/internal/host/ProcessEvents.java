@@ -109,7 +109,7 @@ public class ProcessEvents implements ProcessOwner {
 
     @Override
     public void abandoned(RunningChild process) {
-        life.onControl(process, life.abandoned::report);
+        life.onControl(process, life.abandoned::leaveBehind);
     }
 
     @Override

@@ -71,7 +71,7 @@ final class Link extends RecordlessOwner implements Tracker.Holder {
     /** The children that restart with it, and must run before it starts. */
     List<Link> after = List.of();
 
-    /** How many back-offs it waits for. */
+    /** How many back-offs and threads of earlier instances it waits for. */
     int pauses;
 
     RestartHistory history = RestartHistory.NONE;
@@ -159,6 +159,11 @@ final class Link extends RecordlessOwner implements Tracker.Holder {
 
     @Override
     public void abandoned(RunningChild abandoned) {
+        reportAbandoned();
+        group.abandoned(this, abandoned);
+    }
+
+    void reportAbandoned() {
         mailbox.giveUpTakenCall("the child ignored its interruption and was abandoned");
         LOG.warn(
                 "the linked child '{}' ignored its interruption and was abandoned. Its thread still runs, but it gets"

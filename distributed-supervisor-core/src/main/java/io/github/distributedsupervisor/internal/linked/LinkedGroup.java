@@ -32,9 +32,12 @@ import io.github.distributedsupervisor.internal.turn.hosting.LinkedChildren;
 import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
 import io.github.distributedsupervisor.internal.turn.rules.RestartDelay;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -63,7 +66,7 @@ final class LinkedGroup implements LinkedChildren {
     private final AtomicInteger openSteps = new AtomicInteger();
     private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
 
-    /** Completes when the threads have returned that ignored the stop of the parent. */
+    /** Completes when the threads have returned that ignored their interruption. */
     private volatile CompletableFuture<?> abandoned = CompletableFuture.completedFuture(null);
 
     /** Why the parent stops; null while it does not. */
@@ -71,8 +74,8 @@ final class LinkedGroup implements LinkedChildren {
 
     private boolean hurried;
 
-    /** The child whose stop has been ordered. */
-    private @Nullable Link stopping;
+    /** The children whose stops have been ordered. It is one at a time, until the time of the parent is over. */
+    private final Set<Link> stopping = new HashSet<>();
 
     /** How a process has ended by itself, or has failed to start. */
     record End(
@@ -179,10 +182,8 @@ final class LinkedGroup implements LinkedChildren {
                 processes().forEach(RunningChild::hurry);
             } else if (!hurried) {
                 hurried = true;
-                if (stopping != null) {
-                    Objects.requireNonNull(stopping.process).hurry();
-                    orderStop(stopping);
-                }
+                processes().forEach(RunningChild::hurry);
+                stopping.clear(); // they get a new order, with less time
             }
         });
     }
@@ -224,9 +225,21 @@ final class LinkedGroup implements LinkedChildren {
         });
     }
 
+    void abandoned(Link link, RunningChild process) {
+        step(() -> awaitThread(link, process));
+    }
+
+    /** While that thread runs, the child does not start again, and its parent stays on this node. */
+    private void awaitThread(Link link, RunningChild process) {
+        CompletableFuture<?> idle = process.whenIdle();
+        abandoned = abandoned.isDone() ? idle : CompletableFuture.allOf(abandoned, idle);
+        link.pauses++;
+        var unused = idle.thenRunAsync(() -> step(() -> link.pauses--), Runnable::run);
+    }
+
     void ended(Link link, RunningChild process, End end) {
         step(() -> {
-            if (!process.equals(link.process) || link.equals(stopping)) {
+            if (!process.equals(link.process) || stopping.contains(link)) {
                 return; // the stop does the rest
             }
             long ranMillis = link.openedMillis == null ? 0 : time.millis() - link.openedMillis;
@@ -326,7 +339,7 @@ final class LinkedGroup implements LinkedChildren {
     }
 
     private void advance() {
-        Link last = null;
+        List<Link> due = new ArrayList<>();
         for (Link link : links) {
             if (closing != null) {
                 endForGood(link, closing);
@@ -334,15 +347,15 @@ final class LinkedGroup implements LinkedChildren {
             if (link.end != null && link.process == null) {
                 remove(link, link.end);
             } else if (link.mustStop != null) {
-                last = link;
+                due.add(0, link);
             }
         }
-        if (stopping != null) {
-            return;
-        }
-        if (last != null) {
-            stopping = last;
-            orderStop(last);
+        if (!due.isEmpty()) {
+            for (Link link : due) {
+                if ((hurried || stopping.isEmpty()) && stopping.add(link)) {
+                    orderStop(link);
+                }
+            }
         } else if (closing != null) {
             stopped.complete(null);
         } else {
@@ -371,17 +384,15 @@ final class LinkedGroup implements LinkedChildren {
         if (!process.equals(link.process)) {
             return; // it had two orders
         }
-        stopping = null;
+        stopping.remove(link);
         hasStopped(link, reason, null, 0);
         StopReason ownEnd = process.ownEnd();
         if (ownEnd != null && !RestartDelay.isRestarted(link.spec.restart(), ownEnd)) {
             endForGood(link, ownEnd);
         }
         if (result.end() == RunningChild.Stopped.End.ABANDONED) {
-            link.abandoned(process);
-            if (closing != null) {
-                abandoned = CompletableFuture.allOf(abandoned, process.whenIdle());
-            }
+            link.reportAbandoned();
+            awaitThread(link, process);
         }
     }
 

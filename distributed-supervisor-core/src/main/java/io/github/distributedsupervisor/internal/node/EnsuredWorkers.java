@@ -61,6 +61,11 @@ public record EnsuredWorkers(Records records, TenantScope scope, ThreadTransacti
         /** Leaves out those that do not exist. */
         List<ChildRecord> read(List<String> names);
 
+        /** Whether another build of the application runs the child, whose code may make other specs of the same rows. */
+        default boolean isOfOtherBuild(ChildRecord seen) {
+            return false;
+        }
+
         CompletableFuture<Boolean> create(ChildSpec spec);
 
         CompletableFuture<Boolean> update(ChildRecord seen, StoredSpec wanted);
@@ -102,10 +107,11 @@ public record EnsuredWorkers(Records records, TenantScope scope, ThreadTransacti
                     + " other workers whose names have it");
         }
         CurrentChild.requireNoTransaction(prefix, false);
-        if (TransactionOfTest.ofApplication(transaction.writingTransaction()) != null) {
+        if (TransactionOfTest.ofApplication(transaction.writingTransaction()) != null
+                || transaction.whenCompleted(outcome -> {})) {
             throw new IllegalStateException(
-                    "ensureAll was called in a transaction, whose rows the other nodes do not see,"
-                            + " and which may roll back. Call it after the transaction, or from a @Scheduled method without one");
+                    "ensureAll was called in a transaction, which sees other rows than the other"
+                            + " nodes do. Call it after the transaction, or from a @Scheduled method without one");
         }
         Passes passes = new Passes(prefix, specs);
         Set<String> differing = passes.next();
@@ -134,6 +140,9 @@ public record EnsuredWorkers(Records records, TenantScope scope, ThreadTransacti
 
         private final Map<String, RuntimeException> failures = new LinkedHashMap<>();
         private Map<String, Change> earlier = Map.of();
+
+        /** Whether a name has lacked the prefix. It may be the wrong list then, so no worker is removed. */
+        private boolean hasStrangers;
 
         Passes(String prefix, Supplier<? extends Collection<ChildSpec>> specs) {
             this.prefix = prefix;
@@ -164,27 +173,36 @@ public record EnsuredWorkers(Records records, TenantScope scope, ThreadTransacti
             Map<String, ChildSpec> wanted = new LinkedHashMap<>();
             for (ChildSpec spec : all) {
                 String name = nameOf(spec);
-                if (!EntityName.startsWith(name, prefix)) {
-                    throw new IllegalArgumentException("the name '" + name + "' lacks the prefix '" + prefix
-                            + "' of ensureAll, so its worker would never be removed");
-                }
-                if (wanted.put(name, spec) != null) {
-                    throw new IllegalArgumentException("ensureAll has got two specs with the name '" + name + "'");
-                }
+                attempt(name, () -> {
+                    if (!EntityName.startsWith(name, prefix)) {
+                        hasStrangers = true;
+                        throw new IllegalArgumentException("the name '" + name + "' lacks the prefix '" + prefix
+                                + "' of ensureAll, so its worker would never be removed");
+                    }
+                    if (wanted.put(name, spec) != null) {
+                        throw new IllegalArgumentException("ensureAll has got two specs with the name '" + name + "'");
+                    }
+                });
             }
             return wanted;
         }
 
         private Map<String, Change> compare(Map<String, ChildSpec> wanted) {
-            Set<String> names = new LinkedHashSet<>(records.namesWith(prefix));
+            Set<String> names = new LinkedHashSet<>(hasStrangers ? List.of() : records.namesWith(prefix));
             names.addAll(wanted.keySet());
             names.removeAll(failures.keySet());
             Map<String, ChildRecord> present = read(List.copyOf(names));
             Map<String, Change> needed = new LinkedHashMap<>();
             names.forEach(name -> attempt(name, () -> {
                 ChildSpec spec = wanted.get(name);
-                Change change = spec == null ? removalOf(present.get(name)) : changeFor(spec, present.get(name));
-                if (change != null && !change.goal().equals(reached.get(name))) {
+                ChildRecord seen = present.get(name);
+                if (spec != null) {
+                    scope.requireTenantOf(name, spec.type());
+                }
+                Change change = spec == null ? removalOf(seen) : changeFor(spec, seen);
+                if (change != null
+                        && !change.goal().equals(reached.get(name))
+                        && (seen == null || !records.isOfOtherBuild(seen))) {
                     needed.put(name, change);
                 }
             }));

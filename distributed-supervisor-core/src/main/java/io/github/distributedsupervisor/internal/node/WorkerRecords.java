@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.internal.host.ChildDescriptions;
 import io.github.distributedsupervisor.internal.placement.decisions.DeclarationRules;
 import io.github.distributedsupervisor.internal.placement.decisions.SpecChanges;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import io.github.distributedsupervisor.operations.ChildQuery;
@@ -44,6 +43,11 @@ final class WorkerRecords implements EnsuredWorkers.Records {
     }
 
     @Override
+    public boolean isOfOtherBuild(ChildRecord seen) {
+        return parts.context().directory().view().isOfOtherBuild(seen);
+    }
+
+    @Override
     public CompletableFuture<Boolean> create(ChildSpec spec) {
         return starter.create(spec);
     }
@@ -52,12 +56,13 @@ final class WorkerRecords implements EnsuredWorkers.Records {
     public CompletableFuture<Boolean> update(ChildRecord seen, StoredSpec wanted) {
         ChildUpdater updater = new ChildUpdater(parts);
         rules = Objects.requireNonNullElseGet(rules, updater::askNodes);
-        boolean releases = seen.phase() == Phase.QUARANTINED && SpecChanges.needsStop(seen.spec(), wanted);
+        boolean releases = SpecChanges.needsStop(seen.spec(), wanted); // a quarantine may have begun since the read
         return updater.ask(seen, wanted, rules, timeout)
                 .thenApplyAsync(reply -> updater.isApplied(wanted, reply), Runnable::run)
                 .thenComposeAsync(
                         done -> done && releases
                                 ? ask(new ChildRequest.ReleaseFromQuarantine(seen.name(), seen.startId()))
+                                        .thenApplyAsync(released -> true, Runnable::run)
                                 : CompletableFuture.completedFuture(done),
                         Runnable::run);
     }

@@ -74,6 +74,17 @@ public record ClusterView(
         return node != null && members.contains(node);
     }
 
+    /** Whether a child runs in another build than that of this node, or would run there. False in a client. */
+    public boolean isOfOtherBuild(ChildRecord record) {
+        String node = record.host() == null ? record.target() : record.host();
+        Set<String> hosts = node != null && alive(node)
+                ? Set.of(node)
+                : builds.select(nodesWith(record.spec().type()), null);
+        return alive(self)
+                && !hosts.isEmpty()
+                && hosts.stream().noneMatch(host -> builds.of(host).equals(builds.of(self)));
+    }
+
     /** Whether the child should run, but its node is gone and no other one is about to claim it. */
     public boolean needsClaim(ChildRecord record) {
         return switch (record.phase()) {

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.turn.process;
 
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.StopReason;
+import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.turn.hosting.RunningChild;
 import io.github.distributedsupervisor.internal.turn.hosting.RunningChild.Stopped;
 import io.github.distributedsupervisor.internal.turn.instance.ChildThread;
@@ -82,8 +83,23 @@ final class ProcessEnd {
         late = isOver();
     }
 
+    /** Like {@link #afterLinked}, for an end that no stop limits. */
+    void afterLinkedInTime(StopReason reason, Runnable rest) {
+        CompletableFuture<?> stopped = instance.links.stopAll(reason);
+        if (!stopped.isDone()) {
+            List<Timer.Task> timers = limits.start(shutdown, instance.links::hurry, () -> {});
+            var unused = stopped.thenRunAsync(() -> timers.forEach(Timer.Task::cancel), Runnable::run);
+        }
+        afterLinked(reason, () -> {
+            if (!isOver() && !instance.links.whenIdle().isDone()) {
+                link.owner().abandoned(link.process());
+            }
+            rest.run();
+        });
+    }
+
     /** Stops the linked children, and then runs the rest of an end on the child's thread. No thread waits meanwhile. */
-    void afterLinked(StopReason reason, Runnable rest) {
+    private void afterLinked(StopReason reason, Runnable rest) {
         CompletableFuture<?> stopped = instance.links.stopAll(reason);
         if (stopped.isDone()) {
             rest.run();
@@ -122,7 +138,7 @@ final class ProcessEnd {
             } else if (ending.kind().counts() && !ending.wasInterrupted()) { // else a stop has probably caused it
                 ownEnd = StopReason.CRASHED;
             }
-            afterLinked(ending.reason(), this::endByItself);
+            afterLinkedInTime(ending.reason(), this::endByItself);
         }
         return true;
     }

@@ -86,7 +86,7 @@ final class ProcessStart {
             instance.attempts = parts.child().get() instanceof QueueOwner queue ? queue.attempts() : null;
             link.owner().started(link.process());
         } else {
-            end.afterLinked(StopReason.CRASHED, () -> {
+            end.afterLinkedInTime(StopReason.CRASHED, () -> {
                 end.finish();
                 link.owner().failedToStart(link.process(), failure);
             });

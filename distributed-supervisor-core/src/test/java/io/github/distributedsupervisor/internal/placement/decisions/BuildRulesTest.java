@@ -104,6 +104,17 @@ class BuildRulesTest {
     }
 
     @Test
+    void aWorkerBelongsToTheBuildThatRunsItOrWouldRunIt() {
+        calls("blue-1", 1_000);
+        assertThat(view().isOfOtherBuild(on("blue-2"))).isFalse();
+        assertThat(view().isOfOtherBuild(on("green-1"))).isTrue();
+        assertThat(view().isOfOtherBuild(on("lost"))).isFalse();
+
+        List.of("blue-1", "blue-2").forEach(node -> facts.put(node, new NodeFacts("", "", 0, Set.of("other"), false)));
+        assertThat(view().isOfOtherBuild(on("lost"))).isTrue();
+    }
+
+    @Test
     void anotherBuildServesWhileThatOfTheAskerCannot() {
         warmsUp("green-1");
         assertThat(view().placementOf(SPEC, asker("green-1"))).startsWith("blue");

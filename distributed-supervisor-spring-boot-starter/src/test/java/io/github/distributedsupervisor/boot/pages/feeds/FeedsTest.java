@@ -16,8 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Runs linked children and {@code ensureAll} without a cluster, where nothing has to be awaited. */
 @AutoConfigureTestSupervisor
@@ -58,6 +63,19 @@ class FeedsTest {
         edit();
 
         assertThat(EVENTS).containsExactly("+parser", "+a", "-a", "-parser", "+parser", "+b", "-b", "-parser");
+        assertThat(supervisor.children()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rowsAreNotReadInATransaction(boolean readOnly) {
+        TransactionTemplate transaction =
+                new TransactionTemplate(new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
+        transaction.setReadOnly(readOnly);
+
+        assertThatThrownBy(() -> transaction.executeWithoutResult(status -> edit(new FeedRow(7, "a"))))
+                .hasMessageContaining("ensureAll was called in a transaction");
+
         assertThat(supervisor.children()).isEmpty();
     }
 
