@@ -15,7 +15,7 @@ import java.util.List;
 public final class TopicsBenchmark {
 
     private static final int NODES = 2;
-    private static final List<Integer> SUBSCRIBERS_OF_A_NODE = List.of(1, 500);
+    private static final List<Integer> SUBSCRIBERS_OF_A_NODE = List.of(1, 50, 500);
 
     private TopicsBenchmark() {}
 
