@@ -8,17 +8,17 @@ import java.util.List;
 
 /** The rows of {@link WorkBenchmark}. {@link WorkNode} has the load of each. */
 enum Work {
-    CALL("a transactional call, one caller", SERVICE, 0, 0.9, 1.4),
-    CALLS("a transactional call, 16 callers", SERVICE, 0, 0.9, 1.4),
+    CALL("a transactional call, one caller", SERVICE, 0, 1, 1.4),
+    CALLS("a transactional call, 16 callers", SERVICE, 0, 1, 1.2),
     CALLS_OF_ONE("a transactional call, 16 callers of one entity", SERVICE, 0, 0.9, 1.4),
     LARGE_CALL("a transactional call, one caller, 20 KB", SERVICE, 0, 0.9, 1.4),
     LARGE_CALLS("a transactional call, 16 callers, 20 KB", SERVICE, 0, 0.9, 1.4),
-    KEYED_CALL("a keyed call beside 2,000 receipts", SERVICE, 0, 0.9, 1),
-    KEYED_CALL_BESIDE_MANY("a keyed call beside 200,000 receipts", SERVICE, 0, 0.9, 1),
-    BOOKING_BY_MESSAGE("an order and its booking, by a message", DB_SCHEDULER, 1_600, 0.8, 1.1),
-    BOOKING("an order and its booking, by a listener", DB_SCHEDULER, 1_600, 0.8, 1.1),
-    MAILS("an order and its mail, 16 publishers", DB_SCHEDULER, 3_200, 1.5, 1.25),
-    MAIL("an order and its mail, one publisher", DB_SCHEDULER, 400, 1.5, 1.3),
+    KEYED_CALL("a keyed call beside 2,000 receipts", SERVICE, 0, 0.9, 1.2),
+    KEYED_CALL_BESIDE_MANY("a keyed call beside 200,000 receipts", SERVICE, 0, 0.9, 1.2),
+    BOOKING_BY_MESSAGE("an order and its booking, by a message", DB_SCHEDULER, 1_600, 1, 1),
+    BOOKING("an order and its booking, by a listener", DB_SCHEDULER, 1_600, 1, 1),
+    MAILS("an order and its mail, 16 publishers", DB_SCHEDULER, 3_200, 2, 1.3, 1.15),
+    MAIL("an order and its mail, one publisher", DB_SCHEDULER, 400, 2, 1.3, 1.3),
     BACKLOG_OF_ONE("a backlog of messages to one entity", NAMASTACK, 500, 5, 5),
     LARGE_BACKLOG_OF_ONE("a backlog of messages to one entity, 20 KB", NAMASTACK, 500, 5, 5),
     BATCHES("a backlog of bookings, in batches", DB_SCHEDULER, 5_000, 4, 2),
@@ -37,7 +37,15 @@ enum Work {
     private final double directTarget;
     private final double distantTarget;
 
+    /** With either database; 0 if the other two hold in the cold mode too. */
+    private final double coldTarget;
+
     Work(String title, WorkNode.Kind peer, int tasks, double directTarget, double distantTarget) {
+        this(title, peer, tasks, directTarget, distantTarget, 0);
+    }
+
+    Work(String title, WorkNode.Kind peer, int tasks, double directTarget, double distantTarget, double coldTarget) {
+        this.coldTarget = coldTarget;
         this.title = title;
         this.peer = peer;
         this.tasks = tasks;
@@ -45,7 +53,7 @@ enum Work {
         this.distantTarget = distantTarget;
     }
 
-    double target(boolean distant) {
-        return distant ? distantTarget : directTarget;
+    double target(boolean distant, boolean cold) {
+        return cold && coldTarget > 0 ? coldTarget : distant ? distantTarget : directTarget;
     }
 }

@@ -10,24 +10,39 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Compares each {@link Work} with its peer, directly and with a {@link DistantDatabase}. The library does the work once
+ * Compares each {@link Work} with its peer, in each {@link Mode}, directly and with a {@link DistantDatabase}. The library does the work once
  * on the caller's node, and once on another node. Each contestant has its own processes and its own database.
  */
 public final class WorkBenchmark {
 
-    private static final int WARM_UP = Integer.getInteger("warm-up", 5);
     private static final int ROUNDS = Integer.getInteger("rounds", 5);
 
+    private enum Mode {
+        WARM(Integer.getInteger("warm-up", 5), "-XX:+TieredCompilation"),
+        /** Like the first minutes of a small pod, whose second compiler has not had its turn yet. */
+        COLD(1, "-XX:TieredStopAtLevel=1");
+
+        final int warmUp;
+        final String option;
+
+        Mode(int warmUp, String option) {
+            this.warmUp = warmUp;
+            this.option = option;
+        }
+    }
+
     private final List<Work> rows;
+    private final Mode mode;
     private final boolean distant;
     private final Map<Kind, MeasuredCluster> peers = new EnumMap<>(Kind.class);
 
-    private WorkBenchmark(List<Work> rows, boolean distant) {
+    private WorkBenchmark(List<Work> rows, Mode mode, boolean distant) {
         this.rows = rows;
+        this.mode = mode;
         this.distant = distant;
     }
 
-    /** Takes names of {@link Work}, or measures all. {@code -Dnodes=1} and {@code -Ddistant=false} leave out the others. */
+    /** Takes names of {@link Work}, or measures all. {@code -Dmode=COLD}, {@code -Dnodes=1} and {@code -Ddistant=false} leave out the others. */
     public static void main(String[] arguments) throws IOException {
         HostProcess.endOnFailure();
         HostProcess.takeProperties(arguments);
@@ -35,8 +50,10 @@ public final class WorkBenchmark {
                 .filter(each -> !each.startsWith("-D"))
                 .map(Work::valueOf)
                 .toList();
-        for (String distant : System.getProperty("distant", "false,true").split(",", -1)) {
-            new WorkBenchmark(named.isEmpty() ? Work.ALL : named, Boolean.parseBoolean(distant)).run();
+        for (String mode : System.getProperty("mode", "WARM,COLD").split(",", -1)) {
+            for (String distant : System.getProperty("distant", "false,true").split(",", -1)) {
+                new WorkBenchmark(named.isEmpty() ? Work.ALL : named, Mode.valueOf(mode), Boolean.parseBoolean(distant)).run();
+            }
         }
         HostProcess.end();
     }
@@ -48,7 +65,7 @@ public final class WorkBenchmark {
             }
         }
         for (String nodes : System.getProperty("nodes", "1,2").split(",", -1)) {
-            System.out.println((distant ? "through the proxy" : "directly")
+            System.out.println(mode + ", " + (distant ? "through the proxy" : "directly")
                     + (nodes.equals("1") ? ", on the caller's node" : ", on the other node"));
             try (MeasuredCluster library = start(Kind.SUPERVISOR, Integer.parseInt(nodes))) {
                 library.ask(Command.LEAVE_WORK_TO_OTHERS, 0);
@@ -63,14 +80,14 @@ public final class WorkBenchmark {
         String classPath =
                 kind == Kind.NAMASTACK ? HostProcess.classPathWith("namastack") : System.getProperty("java.class.path");
         return new MeasuredCluster(
-                classPath, kind, nodes, new DistantDatabase().option(distant), "-XX:MaxHeapSize=512m");
+                classPath, kind, nodes, new DistantDatabase().option(distant), "-XX:MaxHeapSize=512m", mode.option);
     }
 
     /** Each round has all rows, so that the warm-up of one row serves the others. */
     private void compare(MeasuredCluster library) throws IOException {
         Figures own = new Figures();
         Figures others = new Figures();
-        for (int round = -WARM_UP; round < ROUNDS; round++) {
+        for (int round = -mode.warmUp; round < ROUNDS; round++) {
             for (Work work : rows) {
                 MeasuredCluster peer = Objects.requireNonNull(peers.get(work.peer));
                 for (MeasuredCluster next : round % 2 == 0 ? List.of(library, peer) : List.of(peer, library)) {
@@ -83,7 +100,7 @@ public final class WorkBenchmark {
         }
         for (Work work : rows) {
             Figures.print(
-                    work.title + ", ratio to " + work.peer + " (target " + work.target(distant) + ")",
+                    work.title + ", ratio to " + work.peer + " (target " + work.target(distant, mode == Mode.COLD) + ")",
                     Figures.ratio(own.of(work.name()), others.of(work.name())));
         }
     }
