@@ -128,10 +128,10 @@ class PostgresCallCostsIT {
     }
 
     @Test
-    void aReadWithFastFailoverLogsAFewHundredBytesForASmallRow() {
+    void aReadWithFastFailoverLogsNothing() {
         Wallet fast = wallet("fast-wallet", "small", 1);
 
-        assertThat(perCall("wal_bytes", UPDATES, fast::balance)).isBetween(1L, 600L);
+        assertThat(perCall("wal_bytes", UPDATES, fast::balance)).isZero();
     }
 
     @Test
