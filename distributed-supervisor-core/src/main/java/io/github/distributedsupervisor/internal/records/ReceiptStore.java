@@ -3,14 +3,22 @@ package io.github.distributedsupervisor.internal.records;
 import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of receipts in the database set-up. They are written with the records of their children. Any thread. */
-public interface ReceiptStore {
+public interface ReceiptStore extends ReceiptFinder {
 
-    /** The rows in the order of the keys. They may have expired. Blocks, and throws an exception when the database does not tell. */
-    List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys);
+    /**
+     * The hashes of the next rows of a child, in an order of the database; the first ones for null. Blocks, and fails like {@link #find}.
+     *
+     * @return empty if the store has no time for that now, or may be in the middle of a restore
+     */
+    Optional<List<UUID>> keysOf(String child, @Nullable UUID after, int limit);
+
+    /** Grows when this node notices that the database has gone back. Rows may then appear that no host has written. */
+    long restores();
 
     /** Gives some rows of a child to another, or deletes them for null. Returns whether there was one. Blocks. */
     boolean move(String child, Predicate<StoredReceipt> which, @Nullable String other);

@@ -135,6 +135,11 @@ abstract class RowTableContract {
             create(table, withReceipts("a", 5, many), withReceipts("b", 5, receipt(1, 999)));
             ReceiptTable receipts = table.receipts();
 
+            List<UUID> first = receipts.keysOf("a", null, 200);
+            assertThat(first).hasSize(200);
+            assertThat(Stream.concat(first.stream(), receipts.keysOf("a", first.get(199), 200).stream()))
+                    .containsExactlyInAnyOrderElementsOf(
+                            Stream.of(many).map(StoredReceipt::key).toList());
             assertThat(Stream.generate(() -> receipts.deleteExpired(100, 60)).limit(3))
                     .containsExactly(60, 40, 0);
             assertThat(Stream.generate(() -> receipts.deleteOf("a", 100)).limit(3))

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The statements on the receipts of {@link MemoryRows}. */
 record MemoryReceipts(MemoryRows.Access access) implements ReceiptTable {
@@ -17,6 +18,15 @@ record MemoryReceipts(MemoryRows.Access access) implements ReceiptTable {
     public List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys) {
         return access.run(tables -> keys.stream()
                 .map(key -> Optional.ofNullable(tables.receipts.get(key)))
+                .toList());
+    }
+
+    @Override
+    public List<UUID> keysOf(String child, @Nullable UUID after, int limit) {
+        return access.run(tables -> rowsOf(tables, child)
+                .map(row -> row.getKey().hash())
+                .dropWhile(hash -> after != null && hash.compareTo(after) <= 0)
+                .limit(limit)
                 .toList());
     }
 

@@ -14,8 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ final class ReceiptRows implements ReceiptStore {
     private final ReceiptTable table;
     private final Batches<List<StoredReceipt.Key>, List<Optional<StoredReceipt>>> lookups;
     private final AtomicInteger seekers = new AtomicInteger();
+    private final AtomicBoolean readsKeys = new AtomicBoolean();
 
     /** A receipt in a tombstone whose row nobody has seen confirmed. */
     private record Expected(ChildRecord tombstone, StoredReceipt receipt) {
@@ -78,20 +81,40 @@ final class ReceiptRows implements ReceiptStore {
         }
         try {
             return seekers.incrementAndGet() == 1
-                    ? findAlone(keys)
+                    ? onThisThread(() -> table.find(keys))
                     : rows.writes.reader().await(lookups.add(keys));
         } finally {
             seekers.decrementAndGet();
         }
     }
 
-    private List<Optional<StoredReceipt>> findAlone(List<StoredReceipt.Key> keys) {
+    private <T> T onThisThread(Supplier<T> query) {
         try {
-            return table.find(keys);
+            return query.get();
         } catch (RuntimeException e) {
             var unused = rows.writes.probe.ask();
             throw e;
         }
+    }
+
+    /** One thread at a time, so that many children which wake together leave the connections to the searches. */
+    @Override
+    public Optional<List<UUID>> keysOf(String child, @Nullable UUID after, int limit) {
+        if (rows.writes.probe.outage() != null
+                || rows.writes.losses().isRecent()
+                || !readsKeys.compareAndSet(false, true)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(onThisThread(() -> table.keysOf(child, after, limit)));
+        } finally {
+            readsKeys.set(false);
+        }
+    }
+
+    @Override
+    public long restores() {
+        return rows.writes.losses().count();
     }
 
     @Override

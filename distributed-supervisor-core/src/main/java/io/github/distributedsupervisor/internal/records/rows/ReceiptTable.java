@@ -12,6 +12,9 @@ public interface ReceiptTable {
     /** The results are in the order of the keys. */
     List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys);
 
+    /** The hashes of the next receipts of a child, in an order of the database; the first ones for null. */
+    List<UUID> keysOf(String child, @Nullable UUID after, int limit);
+
     /** Returns how many it has deleted. */
     int deleteExpired(long now, int limit);
 

@@ -32,9 +32,6 @@ public final class InstanceState {
 
     private static final Logger LOG = LogText.logger(InstanceState.class);
 
-    /** So many bytes of receipts stay in the record for ten minutes although they have rows, so a prompt retry needs no query. */
-    private static final int FEW_RECEIPTS = 1_024;
-
     private final ChildObject child;
     private final Ending ending;
     private final OwnerLink link;
@@ -305,9 +302,7 @@ public final class InstanceState {
         if (stored != null) {
             receipts.wereSaved(stored);
         }
-        if (receipts.bytesWithRows() > FEW_RECEIPTS) {
-            receipts.dropThoseWithRows();
-        }
+        receipts.dropThoseWithRows();
     }
 
     private void pruneReceipts() {

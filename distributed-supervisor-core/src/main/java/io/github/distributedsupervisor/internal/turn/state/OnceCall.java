@@ -11,7 +11,7 @@ import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.calls.content.ValueHash;
-import io.github.distributedsupervisor.internal.records.ReceiptStore;
+import io.github.distributedsupervisor.internal.records.ReceiptFinder;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.nio.ByteBuffer;
@@ -71,7 +71,7 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
     }
 
     /** The receipts of one child. A method that has to look for a row blocks, and throws an exception when the database does not tell. */
-    record Places(Receipts inRecord, @Nullable ReceiptStore rows, String child, long now) {
+    record Places(Receipts inRecord, @Nullable ReceiptFinder rows, String child, long now) {
 
         /** Looks for both at once. */
         private List<Optional<Receipts.Receipt>> rowsOf(StoredReceipt.Key... keys) {
@@ -187,7 +187,7 @@ public record OnceCall(Receipts.Id id, @Nullable KeyedRequest request) {
      * @param plain the name without a tenant, whose tombstone it may be
      */
     public @Nullable Reply replyAfterEnd(
-            byte @Nullable [] tombstone, @Nullable ReceiptStore rows, String child, String plain, long now) {
+            byte @Nullable [] tombstone, @Nullable ReceiptFinder rows, String child, String plain, long now) {
         Receipts left = Receipts.of(tombstone, now);
         if (plain.equals(child)) {
             return searchShared(new Places(left, rows, child, now)).reply();

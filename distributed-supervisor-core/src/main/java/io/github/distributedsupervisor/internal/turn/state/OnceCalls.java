@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Rejection;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
+import io.github.distributedsupervisor.internal.records.ReceiptFinder;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
@@ -79,6 +80,9 @@ public final class OnceCalls {
     /** The calls whose answer is not complete. Created on first use. */
     private Map<Receipts.Id, Begun> running = Map.of();
 
+    /** Null before the first search, and without a database. */
+    private @Nullable UsedKeys usedKeys;
+
     public OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders, EntityOwner owner) {
         this.owner = owner;
         this.parts = parts;
@@ -150,8 +154,20 @@ public final class OnceCalls {
 
     private OnceCall.Search search(OnceCall call) {
         OnceCall.Places places = new OnceCall.Places(
-                state.receipts(), rows(), parts.name(), services.time().receiptMillis());
+                state.receipts(), finder(call), parts.name(), services.time().receiptMillis());
         return owner.tenant() == null ? call.searchShared(places) : call.searchOwn(places, owner.otherName());
+    }
+
+    /** In an outage, the query fails at once, so that no method runs whose change would have to wait. */
+    private @Nullable ReceiptFinder finder(OnceCall call) {
+        ReceiptStore rows = rows();
+        if (rows == null || !call.id().isKey() || parts.owner().outage() != null) {
+            return rows;
+        }
+        if (usedKeys == null) {
+            usedKeys = new UsedKeys(rows, state.receipts());
+        }
+        return usedKeys;
     }
 
     /** Like {@link #admit}, for a durable message. It takes effect once anyway, so only a key needs a receipt. Runs user code. */
@@ -271,6 +287,9 @@ public final class OnceCalls {
                         .withRow(Math.max(expiry, receipt.expiresAt() + 1))
                 : receipt.lasting(expiry);
         state.receipts().put(saved);
+        if (usedKeys != null && id.isKey()) {
+            usedKeys.add(id.source());
+        }
         return saved;
     }
 

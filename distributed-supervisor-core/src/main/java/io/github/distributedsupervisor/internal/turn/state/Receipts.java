@@ -6,13 +6,14 @@ import io.github.distributedsupervisor.internal.records.ReceiptFrame;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ public final class Receipts {
     private int bytesOfKeys;
     private int bytesOfDetails;
     private int bytesOfNumbers;
-    private int bytesWithRows;
+    private int withRows;
     private long prunedAt;
 
     /** The last result of {@link #frame()}. */
@@ -289,7 +290,7 @@ public final class Receipts {
         if (receipt.id.isKey()) {
             bytesOfKeys += sign * receipt.bytes();
             bytesOfDetails += sign * receipt.bytesOfDetails();
-            bytesWithRows += hasRow(receipt) ? sign * (receipt.bytes() + receipt.bytesOfDetails()) : 0;
+            withRows += hasRow(receipt) ? sign : 0;
         } else {
             bytesOfNumbers += sign * receipt.bytes();
         }
@@ -356,12 +357,25 @@ public final class Receipts {
 
     /** Drops the receipts that have rows. The newest one stays, so that the record tells whether a retry is likely. */
     public void dropThoseWithRows() {
-        keyed.values().stream()
-                .filter(Receipts::hasRow)
-                .sorted(Comparator.comparingLong(Receipt::expiresAt).reversed())
-                .skip(1)
-                .toList()
-                .forEach(receipt -> cancel(receipt.id));
+        if (withRows < 2) {
+            return;
+        }
+        Receipt newest = null;
+        for (Receipt receipt : keyed.values()) {
+            if (hasRow(receipt) && (newest == null || receipt.until >= newest.until)) {
+                newest = receipt;
+            }
+        }
+        for (Receipt receipt : List.copyOf(keyed.values())) {
+            if (hasRow(receipt) && !receipt.equals(newest)) {
+                cancel(receipt.id);
+            }
+        }
+    }
+
+    /** Passes on the hash of each request key. */
+    void forEachKey(Consumer<UUID> receiver) {
+        keyed.keySet().forEach(id -> receiver.accept(id.source()));
     }
 
     private static boolean hasRow(Receipt receipt) {
@@ -379,7 +393,7 @@ public final class Receipts {
             framedKeyBytes = 0;
         }
         changed |= senders.values().removeIf(sender -> sender.until <= now);
-        bytesWithRows = 0;
+        withRows = 0;
         bytesOfKeys = 0;
         bytesOfDetails = 0;
         bytesOfNumbers = senders.size() * Sender.BYTES;
@@ -389,11 +403,6 @@ public final class Receipts {
 
     public int bytes() {
         return bytesOfKeys + bytesOfDetails + bytesOfNumbers;
-    }
-
-    /** The size of the receipts that have rows, with their details. */
-    int bytesWithRows() {
-        return bytesWithRows;
     }
 
     /** The size of the receipts for request keys, without their details. */

@@ -10,14 +10,13 @@ import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import io.github.distributedsupervisor.internal.codec.DefaultCodec;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
-import io.github.distributedsupervisor.internal.records.ReceiptStore;
+import io.github.distributedsupervisor.internal.records.ReceiptFinder;
 import io.github.distributedsupervisor.spi.MessageCodec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** The receipts that an entity finds from the time when several tenants could have its name, one after the other. */
@@ -28,23 +27,13 @@ class OnceCallTest {
 
     private final MessageCodec codec = new DefaultCodec(getClass().getClassLoader(), Set.of());
 
-    private record OneRow(String child, StoredReceipt row) implements ReceiptStore {
+    private record OneRow(String child, StoredReceipt row) implements ReceiptFinder {
 
         @Override
         public List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys) {
             return keys.stream()
                     .map(key -> Optional.of(row).filter(same -> key.child().equals(child)))
                     .toList();
-        }
-
-        @Override
-        public boolean move(String from, Predicate<StoredReceipt> which, String other) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean erase(String name) {
-            throw new UnsupportedOperationException();
         }
     }
 
@@ -72,7 +61,7 @@ class OnceCallTest {
                 .openReceipt(true)
                 .ended(1_000, KeptAnswer.of(new Reply.Answer(Payload.of("paid", codec)), codec))
                 .withRow(2_000));
-        ReceiptStore rows = new OneRow(
+        ReceiptFinder rows = new OneRow(
                 renamed, ReceiptEntries.unsaved(ofJob.addTo(new byte[0]), false).get(0));
 
         assertThat(callOf("acme")

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 
 /** Reads and deletes the receipts of one supervisor. {@link ReceiptWrites} writes them. */
 record JdbcReceiptTable(Statements statements, String table, Owner owner) implements ReceiptTable {
@@ -43,8 +44,12 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
     }
 
     private static StoredReceipt read(ResultSet row) throws SQLException {
+        return new StoredReceipt(hashIn(row), row.getLong(2), row.getBytes(3));
+    }
+
+    private static UUID hashIn(ResultSet row) throws SQLException {
         ByteBuffer hash = ByteBuffer.wrap(row.getBytes(1));
-        return new StoredReceipt(new UUID(hash.getLong(), hash.getLong()), row.getLong(2), row.getBytes(3));
+        return new UUID(hash.getLong(), hash.getLong());
     }
 
     /** The order keeps each database on the index, whatever its statistics say. */
@@ -62,17 +67,21 @@ record JdbcReceiptTable(Statements statements, String table, Owner owner) implem
 
     @Override
     public List<StoredReceipt> of(String child, @Nullable UUID after, int limit) {
-        String sql = SELECT + " FROM " + table + OF_CHILD + (after == null ? "" : " AND key_hash > ?")
+        return page(SELECT, (row, number) -> read(row), child, after, limit);
+    }
+
+    @Override
+    public List<UUID> keysOf(String child, @Nullable UUID after, int limit) {
+        return page("SELECT key_hash", (row, number) -> hashIn(row), child, after, limit);
+    }
+
+    private <T> List<T> page(String select, RowMapper<T> mapper, String child, @Nullable UUID after, int limit) {
+        String sql = select + " FROM " + table + OF_CHILD + (after == null ? "" : " AND key_hash > ?")
                 + " ORDER BY cluster_name, supervisor_name, child_name, key_hash"
                 + statements.dialect().limit(limit);
         return statements
                 .of(ConnectionPurpose.READ)
-                .query(
-                        sql,
-                        (row, number) -> read(row),
-                        owner.key(),
-                        child,
-                        after == null ? List.of() : ReceiptWrites.bytesOf(after));
+                .query(sql, mapper, owner.key(), child, after == null ? List.of() : ReceiptWrites.bytesOf(after));
     }
 
     @Override
