@@ -12,6 +12,7 @@ import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.support.Time;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,9 +57,15 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
         return !entry.hostedBy(self()) || (own != null && own.revision() > row.revision());
     }
 
+    /** The result is for one thread. */
     Predicate<String> inPartitions(Collection<Object> partitionKeys) {
-        Set<Integer> partitions = partitionKeys.stream().map(map::partitionOf).collect(Collectors.toSet());
-        return name -> partitions.contains(map.partitionOf(name));
+        Set<Integer> partitions = new HashSet<>();
+        return name -> {
+            if (partitions.isEmpty()) { // only now, because an idle node has no name to ask about
+                partitionKeys.forEach(key -> partitions.add(map.partitionOf(key)));
+            }
+            return partitions.contains(map.partitionOf(name));
+        };
     }
 
     // ---- the cluster

@@ -135,6 +135,7 @@ public final class HazelcastConfigs {
         setIfUnset(config, "hazelcast.merge.first.run.delay.seconds", "15");
         setIfUnset(config, "hazelcast.merge.next.run.delay.seconds", "10");
         config.getJetConfig().setEnabled(false);
+        config.getMetricsConfig().setEnabled(false); // collecting them is a good part of an idle member's work
     }
 
     /**
