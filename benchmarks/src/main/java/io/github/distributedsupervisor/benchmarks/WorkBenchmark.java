@@ -52,7 +52,8 @@ public final class WorkBenchmark {
                 .toList();
         for (String mode : System.getProperty("mode", "WARM,COLD").split(",", -1)) {
             for (String distant : System.getProperty("distant", "false,true").split(",", -1)) {
-                new WorkBenchmark(named.isEmpty() ? Work.ALL : named, Mode.valueOf(mode), Boolean.parseBoolean(distant)).run();
+                new WorkBenchmark(named.isEmpty() ? Work.ALL : named, Mode.valueOf(mode), Boolean.parseBoolean(distant))
+                        .run();
             }
         }
         HostProcess.end();
@@ -100,7 +101,8 @@ public final class WorkBenchmark {
         }
         for (Work work : rows) {
             Figures.print(
-                    work.title + ", ratio to " + work.peer + " (target " + work.target(distant, mode == Mode.COLD) + ")",
+                    work.title + ", ratio to " + work.peer + " (target " + work.target(distant, mode == Mode.COLD)
+                            + ")",
                     Figures.ratio(own.of(work.name()), others.of(work.name())));
         }
     }

@@ -122,7 +122,20 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     /** The same, with the saved fields that the child's classes lack. */
     public static byte[] captureChecked(
             Stateful<?> stateful, MessageCodec codec, @Nullable KeptFields kept, Predicate<byte[]> needsNoCheck) {
-        Object value = Objects.requireNonNull(stateful.captureState(), "captureState returned null");
+        return encodeChecked(stateful, valueOf(stateful), codec, kept, needsNoCheck);
+    }
+
+    public static Object valueOf(Stateful<?> stateful) {
+        return Objects.requireNonNull(stateful.captureState(), "captureState returned null");
+    }
+
+    /** Like {@code captureChecked}, for a value that was just captured. */
+    public static byte[] encodeChecked(
+            Stateful<?> stateful,
+            Object value,
+            MessageCodec codec,
+            @Nullable KeptFields kept,
+            Predicate<byte[]> needsNoCheck) {
         int version = stateful.stateVersion();
         byte[] checked = encodeAndReadBack(
                 stateful, value, codec, kept, content -> needsNoCheck.test(versioned(version, content)));

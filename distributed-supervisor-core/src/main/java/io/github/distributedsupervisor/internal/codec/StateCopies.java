@@ -7,11 +7,14 @@ import java.lang.constant.Constable;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Currency;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,21 @@ public final class StateCopies {
     private static final List<Object> EMPTY = List.of(
             Map.of(), Optional.empty(), Collections.emptyList(), Collections.emptySet(), Collections.emptyMap());
 
+    private static final Set<Class<?>> SIMPLE = Set.of(
+            String.class,
+            Boolean.class,
+            Character.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            BigInteger.class,
+            BigDecimal.class,
+            UUID.class,
+            Currency.class);
+
     /** The mutable parts of the static final fields of a class and its superclasses. */
     private static final ClassValue<Set<Object>> CONSTANTS = new ClassValue<>() {
         @Override
@@ -62,6 +80,14 @@ public final class StateCopies {
                     .flatMap(each ->
                             fieldsOf(type).filter(field -> field.getName().equals(each.getName())))
                     .toList();
+        }
+    };
+
+    /** Whether the types of its components alone show that no object of a class can change. */
+    private static final ClassValue<Boolean> FROZEN = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return isFrozenClass(type, new HashSet<>());
         }
     };
 
@@ -110,7 +136,7 @@ public final class StateCopies {
      */
     @SuppressWarnings("unchecked")
     public <S> S withoutConstants(S state, @Nullable Object constant) {
-        if (isImmutable(state)) {
+        if (FROZEN.get(state.getClass()) || isImmutable(state)) {
             return state;
         }
         Set<Object> parts = partsOf(state, Record.class::isInstance);
@@ -159,6 +185,54 @@ public final class StateCopies {
         } catch (ReflectiveOperationException e) {
             return copy(value);
         }
+    }
+
+    /**
+     * Whether a value can never change, because it has only simple values, records, and collections such as those of {@code List.of}.
+     *
+     * @param most so many objects are visited at most, because a shared one is visited for each way to it
+     */
+    public static boolean isFrozen(Object value, int most) {
+        List<@Nullable Object> open = new ArrayList<>();
+        open.add(value);
+        for (int left = most; left > 0 && !open.isEmpty(); left--) {
+            Object next = open.remove(open.size() - 1);
+            if (next != null && !FROZEN.get(next.getClass()) && !(next instanceof Enum) && !addFinalParts(next, open)) {
+                return false;
+            }
+        }
+        return open.isEmpty();
+    }
+
+    /** Returns false for a value whose parts may be replaced. */
+    private static boolean addFinalParts(Object value, List<@Nullable Object> parts) {
+        Class<?> type = value.getClass();
+        boolean isFixed = type.getName().startsWith("java.util.ImmutableCollections$");
+        if (value instanceof Record && !type.getModule().isNamed()) {
+            FIELDS.get(type).forEach(field -> parts.add(Layout.valueOf(field, value)));
+        } else if (isFixed && value instanceof Collection<?> elements) {
+            parts.addAll(elements);
+        } else if (isFixed && value instanceof Map<?, ?> entries) {
+            parts.addAll(entries.keySet());
+            parts.addAll(entries.values());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** @param seen the records that are being checked, or were */
+    private static boolean isFrozenClass(Class<?> type, Set<Class<?>> seen) {
+        if (type.isRecord()) {
+            return !seen.add(type)
+                    || Stream.of(type.getRecordComponents()).allMatch(each -> isFrozenClass(each.getType(), seen));
+        }
+        return type.isPrimitive()
+                || type.isEnum()
+                || SIMPLE.contains(type)
+                || (!type.isArray()
+                        && type.getPackageName().equals("java.time")
+                        && Modifier.isFinal(type.getModifiers()));
     }
 
     /** Whether a transient field somewhere in a value is neither null nor zero. */

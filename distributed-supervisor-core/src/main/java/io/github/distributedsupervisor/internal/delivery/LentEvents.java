@@ -44,7 +44,9 @@ final class LentEvents {
             MessageFailure failure =
                     in.readBoolean() ? new MessageFailure(in.readInt(), in.readLong(), in.readUTF()) : null;
             return new Event(
-                    new StoredMessage(id, receiver, dueSince, in.readAllBytes(), failure), key, failure != null);
+                    new StoredMessage(id, receiver, dueSince, in.readNBytes(in.available()), failure),
+                    key,
+                    failure != null);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

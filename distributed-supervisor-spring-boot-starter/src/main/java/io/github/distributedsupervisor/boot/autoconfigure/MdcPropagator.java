@@ -37,8 +37,12 @@ final class MdcPropagator implements ContextPropagator {
 
     @Override
     public @Nullable Object capture() {
+        Map<String, String> all = entries();
+        if (all.isEmpty()) {
+            return null;
+        }
         Map<String, String> entries = new HashMap<>();
-        entries().forEach((key, text) -> {
+        all.forEach((key, text) -> {
             if (key != null && text != null && !OF_CHILD.contains(key) && (named || isHarmless(key, text))) {
                 entries.put(key, text);
             }

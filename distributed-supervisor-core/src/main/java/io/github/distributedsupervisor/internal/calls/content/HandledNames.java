@@ -41,6 +41,9 @@ public record HandledNames(long dueBy, List<String> beginnings) {
 
     /** Those of a batch. */
     public static HandledNames together(List<HandledNames> all) {
+        if (all.size() == 1 && all.get(0).beginnings.isEmpty()) {
+            return all.get(0);
+        }
         return limited(
                 all.stream().mapToLong(HandledNames::dueBy).max().orElse(NONE.dueBy),
                 all.stream().flatMap(each -> each.beginnings.stream().limit(1)),

@@ -194,7 +194,7 @@ public record MessageContent(
             headers.put(read(in), read(in));
         }
         headers.keySet().removeAll(ORIGINS); // they are for operators, not for the receiver
-        return new MessageContent(key, signature, headers, in.readAllBytes(), onlyFor);
+        return new MessageContent(key, signature, headers, in.readNBytes(in.available()), onlyFor);
     }
 
     private static String read(DataInputStream in) throws IOException {

@@ -48,6 +48,12 @@ public final class InstanceState {
     /** The state of a durable child that was captured last, without receipts. */
     private byte @Nullable [] last;
 
+    /** Null unless the last capture has returned an object that cannot change, so that it need not be encoded again. */
+    private @Nullable Frozen frozen;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Frozen(Object value, byte[] state) {}
+
     /** Null until the child has one. */
     private @Nullable Receipts receipts;
 
@@ -312,17 +318,25 @@ public final class InstanceState {
     }
 
     /** Empty for a transactional child that is not stateful. */
+    @SuppressWarnings("ReferenceEquality") // equals may be the application's, and costs as much as the encoding
     private byte[] withoutReceipts() {
         if (!(child.get() instanceof Stateful<?> stateful)) {
             return new byte[0];
         }
-        byte[] newest = CapturedState.captureChecked(
+        Object value = CapturedState.valueOf(stateful);
+        if (frozen != null && frozen.value == value && keptFields == null) {
+            return frozen.state;
+        }
+        byte[] newest = CapturedState.encodeChecked(
                 stateful,
+                value,
                 services.codec(),
                 keptFields,
-                state -> state.length > services.limits().state()
-                        || (last != null && Arrays.equals(last, withOther(state))));
-        return withOther(services.limits().checkState(name, newest));
+                encoded -> encoded.length > services.limits().state()
+                        || (last != null && Arrays.equals(last, withOther(encoded))));
+        byte[] state = withOther(services.limits().checkState(name, newest));
+        frozen = child.isDurable() && StateCopies.isFrozen(value, newest.length) ? new Frozen(value, state) : null;
+        return state;
     }
 
     public byte @Nullable [] lastOrCurrent() {

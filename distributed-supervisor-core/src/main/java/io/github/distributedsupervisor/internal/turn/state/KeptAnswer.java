@@ -63,7 +63,7 @@ final class KeptAnswer {
     static Reply toReply(byte[] kept) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(kept))) {
             return switch (in.readByte()) {
-                case VALUE -> new Reply.Answer(Payload.ofBytes(in.readAllBytes()));
+                case VALUE -> new Reply.Answer(Payload.ofBytes(in.readNBytes(in.available())));
                 case EXCEPTION ->
                     new Reply.Failed(in.readUTF(), in.readUTF(), "", false, in.readBoolean(), readThrown(in));
                 default ->

@@ -44,7 +44,12 @@ import org.springframework.util.ReflectionUtils;
 
 /** A method with {@link DurableEventListener}. */
 public record BeanListener(
-        String beanName, Class<?> beanClass, Method method, DurableEventListener annotation, Supplier<Object> instance)
+        String beanName,
+        Class<?> beanClass,
+        Method method,
+        DurableEventListener annotation,
+        Supplier<Object> instance,
+        List<String> names)
         implements DurableListener {
 
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,8}) */ *([1-9]\\d{0,3})?(ms|s|m|h|d)");
@@ -75,8 +80,16 @@ public record BeanListener(
         }
     }
 
-    @Override
-    public List<String> names() {
+    BeanListener(
+            String beanName,
+            Class<?> beanClass,
+            Method method,
+            DurableEventListener annotation,
+            Supplier<Object> instance) {
+        this(beanName, beanClass, method, annotation, instance, namesOf(method, annotation));
+    }
+
+    private static List<String> namesOf(Method method, DurableEventListener annotation) {
         FormerName former = AnnotatedElementUtils.findMergedAnnotation(method, FormerName.class);
         return Stream.concat(Stream.of(annotation.value()), former == null ? Stream.empty() : Stream.of(former.value()))
                 .toList();

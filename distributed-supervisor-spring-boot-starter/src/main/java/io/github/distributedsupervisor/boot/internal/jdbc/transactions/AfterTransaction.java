@@ -36,7 +36,7 @@ public final class AfterTransaction {
     }
 
     void end() {
-        CURRENT.remove();
+        CURRENT.set(null);
         if (!committed) {
             return;
         }

@@ -82,7 +82,7 @@ final class OutsideSql {
                 ? "Set a reminder there, and write in an onSchedule with @Transactional"
                 : "Put @Transactional on that method of the child. It is not enough on a bean or on another method that it calls";
         watches.set(new Watch(child, name, advice, refuses));
-        return watches::remove;
+        return this::endWatch;
     }
 
     /** Watches for further transactions beside that of a turn, until the result is run. */
@@ -92,7 +92,11 @@ final class OutsideSql {
                 method,
                 "SQL under REQUIRES_NEW, or in another database, never rolls back with the turn",
                 false));
-        return watches::remove;
+        return this::endWatch;
+    }
+
+    private void endWatch() {
+        watches.set(null);
     }
 
     /** Called once, before the first transactional child starts. */

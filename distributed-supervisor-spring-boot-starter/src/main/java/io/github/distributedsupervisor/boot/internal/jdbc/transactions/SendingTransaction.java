@@ -10,6 +10,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Finds Spring's transaction on the thread that sends a durable message. */
@@ -18,7 +20,7 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
     /** Whether this thread has a transaction of this data source. */
     static boolean isOpen(DataSource dataSource) {
         return TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
-                && isInTransaction(dataSource, holder);
+                && isInTransaction(holder);
     }
 
     @Override
@@ -67,19 +69,23 @@ public record SendingTransaction(TransactionManagers managers) implements JdbcMe
      * Spring also keeps the connection of another data source that was only used during the transaction. It calls that one
      * synchronized, like the connection of a JDBC transaction, and unlike that of JPA.
      */
-    private static boolean isInTransaction(DataSource dataSource, ConnectionHolder holder) {
+    private static boolean isInTransaction(ConnectionHolder holder) {
         return holder.getConnectionHandle() != null
-                && (!holder.isSynchronizedWithTransaction() || new JdbcView(dataSource).hasTransaction());
+                && (!holder.isSynchronizedWithTransaction() || JdbcView.INSTANCE.hasTransaction(holder));
     }
 
     /** Only a transaction manager may ask whether a connection has a transaction. */
     private static final class JdbcView extends DataSourceTransactionManager {
-        JdbcView(DataSource dataSource) {
-            super(dataSource);
+        static final JdbcView INSTANCE = new JdbcView();
+
+        JdbcView() {
+            super(new SimpleDriverDataSource()); // it is never asked for a connection
         }
 
-        boolean hasTransaction() {
-            return isExistingTransaction(doGetTransaction());
+        boolean hasTransaction(ConnectionHolder holder) {
+            JdbcTransactionObjectSupport transaction = (JdbcTransactionObjectSupport) doGetTransaction();
+            transaction.setConnectionHolder(holder);
+            return isExistingTransaction(transaction);
         }
     }
 

@@ -40,7 +40,7 @@ final class SkippedCleanup {
             }
             throw e;
         } finally {
-            BEGINNING.remove();
+            BEGINNING.set(null);
         }
     }
 

@@ -47,7 +47,7 @@ public final class TurnInterceptor implements MethodInterceptor {
                         + " a transaction before. Order that advice after Spring's, for example with"
                         + " @EnableTransactionManagement(order = 0) and @Order(1), so that it joins the transaction");
             }
-            EXPECTED.remove();
+            EXPECTED.set(null);
             try {
                 return scope.around(method);
             } finally {
@@ -61,7 +61,7 @@ public final class TurnInterceptor implements MethodInterceptor {
             try {
                 return code.run();
             } finally {
-                EXPECTED.remove();
+                EXPECTED.set(null);
             }
         }
     }

@@ -408,7 +408,7 @@ final class TurnTransaction implements Transaction {
                         });
             }
         } finally {
-            CURRENT.remove();
+            CURRENT.set(null);
             endOfWatch.run();
             afterwards.end();
         }
