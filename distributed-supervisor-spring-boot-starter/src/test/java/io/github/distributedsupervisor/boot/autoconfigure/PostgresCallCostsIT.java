@@ -7,9 +7,11 @@ import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.boot.wallets.Wallets;
 import io.github.distributedsupervisor.boot.wallets.Wallets.Wallet;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -29,7 +31,7 @@ class PostgresCallCostsIT {
 
     private static final int CALLS = 21;
     private static final String UPDATES = "UPDATE .*supervised_child SET updated_at";
-    private static final String LOOKUPS = "SELECT key_hash, .*supervised_receipt";
+    private static final String LOOKUPS = "SELECT key_hash.*supervised_receipt";
     private static final String INSERTIONS = "INSERT INTO .*supervised_receipt";
     private static final String RECEIPTS = LOOKUPS + "|" + INSERTIONS;
 
@@ -67,10 +69,12 @@ class PostgresCallCostsIT {
         servers.close();
     }
 
-    /** The insertion shares the round trip of the child's row, so the query is the only further one. */
+    /** The insertion shares the round trip of the child's row. */
     @Test
-    void aKeyedCallAddsOneQueryAndOneInsertionAndARetryOnlyTheQuery() {
-        assertThat(perCall("calls", LOOKUPS, () -> pay(full))).isEqualTo(1);
+    void aNewKeyAddsOneInsertionAndARetryOnlyOneQuery() {
+        Wallet known = wallet("wallet", "known", 2);
+
+        assertThat(sum("calls", LOOKUPS, () -> pay(known))).isZero();
         assertThat(perCall("calls", INSERTIONS, () -> pay(full))).isEqualTo(1);
         assertThat(perCall("calls", RECEIPTS + "|" + UPDATES, () -> full.pay("key-0")))
                 .isEqualTo(1);
@@ -79,26 +83,39 @@ class PostgresCallCostsIT {
 
     @Test
     void withoutATransactionOneStatementWritesTheRowAndTheReceipt() {
+        Wallet known = wallet("wallet", "without-transaction", 2);
+
         assertThat(perCall(
                         "calls",
                         RECEIPTS + "|" + UPDATES,
-                        () -> full.payWithoutTransaction("own-" + UUID.randomUUID())))
-                .isEqualTo(2);
+                        () -> known.payWithoutTransaction("own-" + UUID.randomUUID())))
+                .isEqualTo(1);
     }
 
     @Test
     void aKeyedCallCostsTheSameBeside2000And200000Receipts() {
-        Wallet few = wallet("wallet", "few", 20);
-        Wallet many = wallet("wallet", "many", 20);
-        addReceipts("wallet:few", 2_000);
-        addReceipts("wallet:many", 200_000);
         String all = RECEIPTS + "|" + UPDATES;
+        for (int receipts : List.of(2_000, 200_000)) {
+            String id = "with-" + receipts;
+            Wallet wallet = wallet("wallet", id, 1); // it reads its keys from the second call on
+            addReceipts("wallet:" + id, receipts);
 
-        for (Wallet each : List.of(few, many)) {
-            assertThat(perCall("wal_bytes", all, () -> pay(each))).isBetween(500L, 2_500L);
-            assertThat(perCall("shared_blks_hit + shared_blks_read", all, () -> pay(each)))
+            assertThat(perCall("wal_bytes", all, () -> pay(wallet))).isBetween(500L, 1_300L);
+            assertThat(perCall("rows", LOOKUPS, () -> pay(wallet))).isLessThan(25);
+            assertThat(perCall("shared_blks_hit + shared_blks_read", all, () -> pay(wallet)))
                     .isLessThan(40);
         }
+    }
+
+    @Test
+    void eachOfManyKeysIsRecognizedAfterARestartAndNewOnesNeedNoQuery() {
+        Wallet wallet = wallet("wallet", "restarted", 600);
+        node.getBean(DistributedSupervisor.class).operations().restart("wallet:restarted");
+        IntStream.range(600, 700).forEach(i -> wallet.pay("key-" + i));
+
+        assertThat(sum("calls", LOOKUPS, () -> pay(wallet))).isLessThan(CALLS / 3);
+        assertThat(IntStream.range(0, 700)).allMatch(i -> wallet.pay("key-" + i) == i + 1);
+        assertThat(wallet.balance()).isEqualTo(700 + CALLS);
     }
 
     private static void addReceipts(String child, int count) {
@@ -118,6 +135,22 @@ class PostgresCallCostsIT {
         assertThat(allocatedBy(full::balance)).isLessThan(allocatedBy(small::balance) + margin);
         assertThat(allocatedBy(() -> full.pay("key-0"))).isLessThan(allocatedBy(() -> small.pay("key-0")) + margin);
         assertThat(ofRow("full", "length(content)", Long.class)).isLessThan(2_000);
+    }
+
+    @Test
+    void aReadDoesNotEncodeAnImmutableState() {
+        Wallets.Notes notes = node.getBean(DistributedSupervisor.class).entity(Wallets.Notes.class, "long");
+        notes.add("x".repeat(100_000));
+
+        assertThat(allocatedBy(notes::count)).isLessThan(20_000);
+    }
+
+    @Test
+    void aLocalCallWakesOneThreadAndAllocatesLittle() {
+        long bytes = allocatedBy(full::payWithoutKey);
+
+        assertThat(medianOf(ThreadInfo::getWaitedCount, full::payWithoutKey)).isLessThanOrEqualTo(1);
+        assertThat(bytes).isLessThan(36_000);
     }
 
     @Test
@@ -162,29 +195,37 @@ class PostgresCallCostsIT {
     }
 
     private static long perCall(String column, String statements, Runnable call) {
+        return sum(column, statements, call) / CALLS;
+    }
+
+    private static long sum(String column, String statements, Runnable call) {
         sql.execute("SELECT pg_stat_statements_reset()");
         IntStream.range(0, CALLS).forEach(i -> call.run());
         String sum = "SELECT coalesce(sum(" + column + "), 0) FROM pg_stat_statements WHERE query ~ ?";
-        return sql.queryForObject(sum, Long.class, statements) / CALLS;
+        return sql.queryForObject(sum, Long.class, statements);
     }
 
     /** Returns the median of what the threads of children allocate for a call. */
     private static long allocatedBy(Runnable call) {
-        long[] bytes = new long[CALLS];
-        for (int i = 0; i < CALLS; i++) {
-            long before = allocated();
-            call.run();
-            bytes[i] = allocated() - before;
-        }
-        Arrays.sort(bytes);
-        return bytes[CALLS / 2];
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        return medianOf(thread -> threads.getThreadAllocatedBytes(thread.getThreadId()), call);
     }
 
-    private static long allocated() {
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        return Stream.of(threads.dumpAllThreads(false, false, 0))
+    private static long medianOf(ToLongFunction<ThreadInfo> counter, Runnable call) {
+        long[] counts = new long[CALLS];
+        for (int i = 0; i < CALLS; i++) {
+            long before = ofChildThreads(counter);
+            call.run();
+            counts[i] = ofChildThreads(counter) - before;
+        }
+        Arrays.sort(counts);
+        return counts[CALLS / 2];
+    }
+
+    private static long ofChildThreads(ToLongFunction<ThreadInfo> counter) {
+        return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 0))
                 .filter(thread -> thread.getThreadName().contains("-child-"))
-                .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.getThreadId()))
+                .mapToLong(counter)
                 .sum();
     }
 }

@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.distributedsupervisor.boot.Clusters;
 import io.github.distributedsupervisor.boot.autoconfigure.Relay;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -65,6 +70,16 @@ class ServerRoundTripsIT extends RunningPlant {
         assertThat(rows()).isEqualTo(60);
     }
 
+    /** Only MySQL sends the receipt apart from the row. */
+    @Test
+    void aNewRequestKeyNeedsNoQuery() throws Exception {
+        int ofCall = roundTripsOf(() -> machine.transactional(step(this::insert)));
+
+        int withKey = roundTripsOf(() -> machine.keyed(UUID.randomUUID().toString(), step(this::insert)));
+
+        assertThat(withKey - ofCall).isEqualTo(POSTGRES ? 0 : 1);
+    }
+
     @Test
     void onlyTheTransactionsOfEntitiesAndListenersShowTheirLease() throws Exception {
         String labelled = "select count(*) from supervisor_group where cluster_name like '~leases %' and "
@@ -82,6 +97,34 @@ class ServerRoundTripsIT extends RunningPlant {
         look.run();
 
         assertThat(seen).containsExactly(1, 1, 0, 0);
+    }
+
+    /** Without its limit for locks, the commit would wait until its connection gives up, and its outcome would be unknown. */
+    @Test
+    void aCommitThatWaitsForItsRowIsRolledBack() throws Exception {
+        withTheShippedLease(() -> {
+            machine.transactional(step(this::insert));
+            try (Connection other = bean(DataSource.class).getConnection();
+                    PreparedStatement lock = other.prepareStatement(
+                            "select 1 from supervised_child"
+                                    + " where cluster_name = ? and supervisor_name = 'default' and child_name = ? for update")) {
+                other.setAutoCommit(false);
+                lock.setString(
+                        1,
+                        jdbc.queryForObject(
+                                "select cluster_name from supervised_child where child_name = ?",
+                                String.class,
+                                "machine:" + id));
+                lock.setString(2, "machine:" + id);
+                assertThat(lock.executeQuery().next()).isTrue();
+
+                assertThatThrownBy(() -> machine.transactional(step(this::insert)))
+                        .isInstanceOf(RetryLaterException.class);
+                other.rollback();
+            }
+
+            assertThat(rows()).isOne();
+        });
     }
 
     @Test

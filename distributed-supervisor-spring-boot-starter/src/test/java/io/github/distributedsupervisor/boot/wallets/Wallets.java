@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.boot.wallets;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.RequestKey;
 import io.github.distributedsupervisor.SupervisedEntity;
+import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -21,6 +23,30 @@ public class Wallets {
         String statement(@RequestKey String key);
 
         long balance();
+    }
+
+    public interface Notes {
+        void add(String note);
+
+        int count();
+    }
+
+    @SupervisedEntity("notes")
+    static class NotesEntity extends EntityChild<List<String>> implements Notes {
+
+        NotesEntity() {
+            super(List.of());
+        }
+
+        @Override
+        public void add(String note) {
+            setState(Stream.concat(state().stream(), Stream.of(note)).toList());
+        }
+
+        @Override
+        public int count() {
+            return state().size();
+        }
     }
 
     @SupervisedEntity("wallet")
