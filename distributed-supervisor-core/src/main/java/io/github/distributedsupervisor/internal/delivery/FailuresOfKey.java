@@ -76,7 +76,7 @@ final class FailuresOfKey {
                 break;
             }
             for (KeyRows.Failed row : rows) {
-                if (isSelected(row, hash)) {
+                if (isSelected(row)) {
                     found.add(row.event());
                 }
                 last = row.event().id();
@@ -85,11 +85,10 @@ final class FailuresOfKey {
         return found;
     }
 
-    private boolean isSelected(KeyRows.Failed row, long hash) {
+    private boolean isSelected(KeyRows.Failed row) {
         return row.event().failure() != null
                 && KeyVariants.mayBeEqual(key.variant(), row.variant())
                 && (!tenants.exist()
-                        || hash < KeyRows.NONE
                         || Objects.equals(tenant, TenantKeyRows.tenantOf(row.event(), node.table(), tenants)));
     }
 }

@@ -32,7 +32,8 @@ final class KeyWatch {
     /** A round finds what no note has told of. Its pause grows with its cost. */
     private static final long PAUSE_PER_KEY = 500 * Step.MILLI;
 
-    private static final long LONGEST_PAUSE = 3_600 * PAUSE_PER_KEY;
+    /** An event whose publisher has stopped before it could leave a note waits so long. */
+    private static final long LONGEST_PAUSE = 60_000 * Step.MILLI;
 
     private final KeyRows rows;
     private final String receiver;

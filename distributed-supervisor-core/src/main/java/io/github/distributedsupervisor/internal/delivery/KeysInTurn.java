@@ -35,6 +35,8 @@ final class KeysInTurn implements EventReads {
     /** The search for events without a key may pass the whole backlog, so it gets only a small part of the time. */
     private static final long ADOPTION_PAUSE = 1_000_000_000;
 
+    private static final long LONGEST_ADOPTION_PAUSE = 60 * ADOPTION_PAUSE;
+
     private static final int PAUSES_PER_ADOPTION = 50;
 
     /** That factor doubles with each search that finds nothing. */
@@ -250,7 +252,8 @@ final class KeysInTurn implements EventReads {
             long began = nanos.getAsLong();
             hasAdopted = rows.adopt(scope.receiver());
             long now = nanos.getAsLong();
-            nextAdoption = hasAdopted ? now : now + Math.max(ADOPTION_PAUSE, pausesPerAdoption * (now - began));
+            long pause = Math.min(LONGEST_ADOPTION_PAUSE, pausesPerAdoption * (now - began));
+            nextAdoption = hasAdopted ? now : now + Math.max(ADOPTION_PAUSE, pause);
             if (hasAdopted) {
                 untried.goRound();
             }

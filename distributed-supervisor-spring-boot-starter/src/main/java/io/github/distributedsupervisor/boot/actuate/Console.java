@@ -211,7 +211,7 @@ final class Console implements InitializingBean, DisposableBean {
                         SecurityContext.NONE));
             case "event-key" ->
                 found(endpoint.actOnNode(
-                        "message-types",
+                        "event-keys",
                         required(request, "name"),
                         required(request, "action"),
                         required(request, "key"),

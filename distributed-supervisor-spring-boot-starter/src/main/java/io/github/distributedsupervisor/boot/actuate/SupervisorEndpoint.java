@@ -420,7 +420,7 @@ public final class SupervisorEndpoint {
         return actOnNode(topic, node, action, null, null, supervisor, security);
     }
 
-    /** The key and its tenant narrow an action on a type of messages. */
+    /** The topic {@code event-keys} takes the name of a listener, and needs a key. */
     WebEndpointResponse<Outcome> actOnNode(
             String topic,
             String node,
@@ -438,9 +438,14 @@ public final class SupervisorEndpoint {
         if (found != null && topic.equals("messages")) {
             return actOnMessage(found, node, action, security);
         }
-        if (found != null && topic.equals("message-types")) {
+        if (found != null && (topic.equals("message-types") || topic.equals("event-keys"))) {
             try {
                 EventKey ofKey = MessageViews.keyOf(node, key, tenant);
+                // a path of its own, so that a forgotten key, or a node that ignores it, does not act on all keys
+                if (topic.equals("event-keys") == (ofKey == null)) {
+                    throw new IllegalArgumentException(
+                            ofKey == null ? "'key' is missing" : "for one key, send this to event-keys/" + node);
+                }
                 WebEndpointResponse<Outcome> outcome = ofKey == null
                         ? attempt(found, action, "messages to " + node, MessageViews.actionOnType(found, node, action))
                         : attempt(

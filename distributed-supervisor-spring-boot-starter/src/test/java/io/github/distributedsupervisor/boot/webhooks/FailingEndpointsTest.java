@@ -142,6 +142,10 @@ class FailingEndpointsTest extends Nodes {
         }
         assertThat(act("{'action':'pause','key':'b'}")).isEqualTo(400);
         assertThat(act("{'action':'discard','tenant':'acme'}")).isEqualTo(400);
+        assertThat(act("{'action':'discard','kye':'b'}")).isEqualTo(400);
+        assertThat(send("actuator/supervisor/message-types/webhook", "{\"action\":\"discard\",\"key\":\"b\"}")
+                        .statusCode())
+                .isEqualTo(400);
         assertThat(act("{'action':'discard','key':''}")).isEqualTo(404);
         assertThat(act("{'action':'repeat','key':'https://a/?b&c'}")).isEqualTo(200);
         assertThat(send("supervisor/data/event-key?name=webhook&action=discard&key=b", "")
@@ -158,7 +162,7 @@ class FailingEndpointsTest extends Nodes {
     }
 
     private int act(String json) throws Exception {
-        return send("actuator/supervisor/message-types/webhook", json.replace('\'', '"'))
+        return send("actuator/supervisor/event-keys/webhook", json.replace('\'', '"'))
                 .statusCode();
     }
 

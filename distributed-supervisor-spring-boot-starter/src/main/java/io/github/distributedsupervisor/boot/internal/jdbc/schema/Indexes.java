@@ -34,6 +34,8 @@ final class Indexes {
     /** An index of so few rows is built before a writer notices the lock. */
     private static final int FEW_ROWS = 10_000;
 
+    private static final int FEW_BYTES = 8 << 20;
+
     /** Those for the keys of events and the names of messages on PostgreSQL. */
     private static final List<TableIndex> OF_KEYS = List.of(
             TableIndex.needed(
@@ -87,7 +89,9 @@ final class Indexes {
                     .toList();
             if (!missing.isEmpty() && mayCreate.getAsBoolean() && hasFewRows(tables.message())) {
                 for (TableIndex index : missing) {
-                    run(creationOf(index, tables.message(), ""));
+                    if (!index.equals(IndexHints.BY_ORIGIN) || hasFewBytes(tables.message())) {
+                        run(creationOf(index, tables.message(), ""));
+                    }
                 }
             } else {
                 warnOfKeys(missing.stream().filter(ofKeys::contains).toList());
@@ -112,6 +116,12 @@ final class Indexes {
     private boolean hasFewRows(String table) {
         String sql = "SELECT 1 FROM " + table + dialect.limit(FEW_ROWS);
         return Pools.queries(dataSource).queryForList(sql, Integer.class).size() < FEW_ROWS;
+    }
+
+    /** An index on the contents reads each of them. Only for PostgreSQL. */
+    private boolean hasFewBytes(String table) {
+        String sql = "SELECT pg_table_size(CAST(? AS regclass)) < " + FEW_BYTES;
+        return Boolean.TRUE.equals(Pools.queries(dataSource).queryForObject(sql, Boolean.class, table));
     }
 
     /** Whether any cluster has a list that names a node, and a member that has renewed its row lately. */
