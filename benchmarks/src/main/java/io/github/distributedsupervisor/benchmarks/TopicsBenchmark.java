@@ -10,7 +10,7 @@ import java.util.List;
  * Compares topics with those of Pekko's typed API, on two processes each. It measures how many messages the subscribers of one
  * topic get each second, and the heap of 10,000 topics that have a subscriber in each process.
  *
- * <p>{@code --quick} runs one round with 1,000 topics, which only shows that everything runs.
+ * <p>{@code --quick} runs one round with 1,000 topics, which only shows that everything runs. {@code --heap} measures only the heap.
  */
 public final class TopicsBenchmark {
 
@@ -27,7 +27,7 @@ public final class TopicsBenchmark {
         try (MeasuredCluster own = new MeasuredCluster(classPath, Kind.SUPERVISOR, NODES);
                 MeasuredCluster pekko = new MeasuredCluster(classPath, Kind.PEKKO, NODES)) {
             int present = 0;
-            for (int subscribers : SUBSCRIBERS_OF_A_NODE) {
+            for (int subscribers : List.of(arguments).contains("--heap") ? List.<Integer>of() : SUBSCRIBERS_OF_A_NODE) {
                 for (MeasuredCluster cluster : List.of(own, pekko)) {
                     cluster.askAll(Command.SUBSCRIBE, subscribers - present);
                     cluster.ask(Command.PROBE, 0);
