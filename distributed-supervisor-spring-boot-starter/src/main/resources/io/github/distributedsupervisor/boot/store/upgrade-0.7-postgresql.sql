@@ -50,6 +50,14 @@ CREATE INDEX IF NOT EXISTS supervised_message_holding
 CREATE INDEX IF NOT EXISTS supervised_message_named
   ON supervised_message (message_name, id) WHERE message_name IS NOT NULL;
 
+-- It finds what a child has sent or published, for its purge. The bytes are the names of the headers !publisher and !sender.
+CREATE INDEX IF NOT EXISTS supervised_message_origin
+  ON supervised_message ((COALESCE(
+    SUBSTRING(content FROM LEAST(
+      NULLIF(POSITION(decode('0000000a217075626c6973686572', 'hex') IN content), 0),
+      NULLIF(POSITION(decode('000000072173656e646572', 'hex') IN content), 0)) FOR 80),
+    CASE WHEN receiver LIKE '%:events' THEN decode('', 'hex') END)));
+
 -- The receipts of request keys. Their times are in epoch milliseconds.
 CREATE TABLE IF NOT EXISTS supervised_receipt (
   cluster_name    VARCHAR(255) NOT NULL,
