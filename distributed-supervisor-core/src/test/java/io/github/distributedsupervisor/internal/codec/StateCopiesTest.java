@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +42,7 @@ class StateCopiesTest {
                 new HashMap<>(),
                 Collections.unmodifiableList(new ArrayList<>()),
                 new byte[1],
-                new StringBuilder(),
+                new BitSet(),
                 new AtomicLong(),
                 new Times(new Instant[1]),
                 new Chain(new Chain(null, new ArrayList<>()), List.of()));
