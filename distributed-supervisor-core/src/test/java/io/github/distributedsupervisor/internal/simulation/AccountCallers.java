@@ -216,7 +216,15 @@ final class AccountCallers {
         private void send(long own, SimulatedNode asker, String host) {
             Payload payload = Payload.ofCall(message, Account.CODEC);
             Envelope envelope = new Envelope(
-                    Account.NAME, Envelope.Kind.INVOKE, payload, TIMEOUT, List.of(), "key " + key, own, 0, Map.of());
+                    Account.NAME,
+                    Envelope.Kind.INVOKE_ONCE,
+                    payload,
+                    TIMEOUT,
+                    List.of(),
+                    "key " + key,
+                    own,
+                    0,
+                    Map.of());
             simulation.network.call(
                     asker,
                     host,
