@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.cluster.NodeDirectory;
+import io.github.distributedsupervisor.internal.cluster.ShortLeases;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.ChildTypes;
 import io.github.distributedsupervisor.internal.host.UnsavedStates;
@@ -275,6 +276,7 @@ public final class Claims {
                             record.hostedBy(directory.self()),
                             telling(mine.name(), directory.self(), replyTo));
                 } else {
+                    releaseIfOfFormerId(outcome, mine);
                     replyTo.accept(NodeReply.RETRY);
                 }
             } finally {
@@ -306,6 +308,19 @@ public final class Claims {
             }
             return overtaken;
         };
+    }
+
+    /** A short lease outlasts a merge, so nobody would take an entity that this node has claimed under its former id. */
+    void releaseIfOfFormerId(Outcome outcome, ChildRecord written) {
+        ShortLeases.Own own = context.leases().shortLeases().own();
+        if (outcome.applied()
+                && own != null
+                && own.id().equals(LeasePromise.leaseOf(written))
+                && LeasePromise.holdsAlone(written)
+                && !written.hostedBy(directory.self())
+                && host.renounce(written)) {
+            records.giveBack(written);
+        }
     }
 
     /** Asks for an entity if a process outside this cluster holds it, and returns whether one does. */

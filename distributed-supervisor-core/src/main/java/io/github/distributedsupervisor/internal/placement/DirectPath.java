@@ -270,6 +270,7 @@ public final class DirectPath {
             if (outcome.applied() && written.hostedBy(directory.self())) {
                 host.begin(written, StartReason.FIRST, reply -> replyTo.accept(withHost(reply)));
             } else {
+                claims.releaseIfOfFormerId(outcome, written);
                 replyTo.accept(NodeReply.RETRY);
             }
         });
