@@ -19,7 +19,6 @@ export function startDrawer() {
   drawer.addEventListener('click', (event) => event.target === drawer && drawer.close());
 }
 
-/** Opens or closes the drawer, as the address says. */
 export function turnDrawer() {
   if (state.child && !drawer.open) {
     drawer.showModal();

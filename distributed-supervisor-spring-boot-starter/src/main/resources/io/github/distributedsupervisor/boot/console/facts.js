@@ -32,7 +32,6 @@ function restartRule({ limited, inWindow, allowed, windowMillis }, kind) {
   return `There is no limit. After a crash it starts again, with growing delays.${kind === 'ENTITY' ? ' After many crashes, it may sleep until its next message.' : ''}`;
 }
 
-/** Why a child is where it is, and what would become of it without its node. */
 function placement({ node, belongs, reason, pin, ifLost }) {
   const why = belongs ? `It belongs on ${belongs.name}, because ${REASONS[reason]}.` : `It can run nowhere, because ${REASONS[reason]}.`;
   const loss = node && ifLost.find((each) => each.lost?.id === node.id);

@@ -18,7 +18,6 @@ const finding = (tone, symbol, text, reason) => ({ tone, symbol, text, reason })
 const verb = (amount, one, many) => (amount === 1 ? one : many);
 const are = (amount, what) => `${children(amount)} ${verb(amount, 'is', 'are')} ${what}`;
 
-/** Returns at least one finding, the most serious first. */
 export function findings(model) {
   const { value, at, problem } = model.cluster;
   if (problem) {

@@ -11,7 +11,6 @@ export const capital = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)
 export const sentence = (text) => `${capital(text)}${text.endsWith('.') ? '' : '.'}`;
 export const all = (texts) => LISTS.format(texts);
 
-/** Lists up to three names, and counts the others. */
 export const some = (names) => all(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} others`] : names);
 
 export function duration(millis) {

@@ -54,13 +54,11 @@ async function poll(each) {
   follow();
 }
 
-/** Reads the sources whose subject has changed. */
 export function follow() {
   Object.values(sources).filter((each) => each.subject() !== each.asked).forEach(poll);
   changed();
 }
 
-/** Reads all sources now, unless nobody looks. */
 function refresh() {
   Object.values(sources).forEach(poll);
   changed();

@@ -15,7 +15,6 @@ const STATUSES = {
 /** The events behind a failed one are counted up to this number. */
 export const MOST_HELD = 1000;
 
-/** Lists the failed messages and events, page by page. */
 export function showMessages(model) {
   const { types = [], failed = [], next } = model.messages.value ?? {};
   const { type, key, tenant, cursors } = listed;
@@ -48,7 +47,6 @@ export function backlogText({ due: waiting, retrying, delayed, deadLetters, refu
   return `${numbers.join(', ') || `No ${noun} waits`}.${oldest}`;
 }
 
-/** The actions on all durable messages of a type. */
 export function typeActions({ type, paused, retrying, deadLetters, refused }) {
   return [paused ? 'resume' : 'pause', ...(retrying + deadLetters + refused > 0 ? ['repeat', 'discard'] : [])]
     .map((action) => actionButton('message-type', action, { id: type, name: type }, `messages to ${type}`));

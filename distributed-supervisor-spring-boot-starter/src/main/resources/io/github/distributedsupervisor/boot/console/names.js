@@ -17,7 +17,6 @@ export function partsOf(name) {
   return tenant ? { plain: type + id, tenant: readable(tenant) } : { plain: name };
 }
 
-/** The name of a child for a sentence. */
 export function nameText(name) {
   const { plain, tenant } = partsOf(name);
   return tenant ? `${plain} of the tenant ${tenant}` : name;

@@ -26,7 +26,6 @@ export function nodeNews(events, nodes) {
   return [...gone.values()].filter((news) => !isBack(news)).slice(0, 3);
 }
 
-/** What became of a node and of its children. */
 export function newsText({ node, left, complete, restarted }) {
   if (!restarted.length) {
     return left ? `${node} has left. Its children moved to other nodes.` : `${node} is gone.`;

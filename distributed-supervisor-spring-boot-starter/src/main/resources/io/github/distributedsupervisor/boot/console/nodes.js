@@ -47,7 +47,6 @@ function card(node, summary, streams, topics) {
       action && actionButton('node', action, node, node.name)));
 }
 
-/** Tells what would become of the children if a node were lost, and if one more came. */
 async function whatIf(node, { nodes, children: { total } }) {
   const forecast = await read('forecast', { name: node.id }).catch(() => null);
   if (!forecast) {
@@ -61,7 +60,6 @@ async function whatIf(node, { nodes, children: { total } }) {
     `${lost}${rest} If another node joined instead, about ${children(Math.round(total / (nodes.length + 1)))} would move to it.`);
 }
 
-/** Where the children of a lost node run now. */
 function showRestarted(restarted) {
   const nodes = [...new Set(restarted.map((each) => each.node))].sort();
   return make('details', { open: restarted.length <= FEW }, make('summary', {}, 'Where they run now, and how long it took'),

@@ -9,7 +9,6 @@ import { STATUSES, conditionOf, kindOf } from './statuses.js';
 const COLUMNS = { name: 'Name', status: 'Status', type: 'Type', node: 'Node', restarts: 'Restarts' };
 const ARROWS = { ascending: ' ▲', descending: ' ▼', none: '' };
 
-/** The filters that are typed, by the ids of their fields. */
 export const TYPED = ['search', 'tenant'];
 
 export function startTable() {

@@ -6,7 +6,6 @@ import { panel } from './parts.js';
 
 const list = (id, items) => items?.length > 0 && make('ul', { class: 'news scrolls', tabindex: 0, 'aria-labelledby': `${id}-title` }, items);
 
-/** Lists the children whose method has not returned, and those that differ from their declarations. */
 export function showWarnings(model) {
   const { stuck, differences } = model;
   panel('stuck', model, [stuck], list('stuck', stuck.value?.map(({ name, node, busyMillis }) => make('li', { 'data-key': name },
