@@ -64,11 +64,11 @@ import java.lang.annotation.Target;
  *
  * <p>A commit can fail after the method has changed the state: at JPA's flush, through {@code @Version}, a deferred
  * constraint or a lost connection, or because an inner transaction has asked for a rollback. A new instance then
- * continues with the state from before the method, even after a business exception.
+ * continues with the state from before the method, even after an answer exception.
  *
  * <p>In a durable child, the same holds for the commit of a bean that a method without a transaction calls.
- * Any other child then crashes, or keeps its state after a business exception, provided that the child
- * has not terminated itself. The exception of an {@code afterCommit} callback counts as a business exception, because
+ * Any other child then crashes, or keeps its state after an answer exception, provided that the child
+ * has not terminated itself. The exception of an {@code afterCommit} callback counts as an answer exception, because
  * the SQL is committed.
  *
  * <p>To be able to go back, a child that is not durable captures its state before each method whose transaction is not
@@ -79,7 +79,7 @@ import java.lang.annotation.Target;
  * <ul>
  *   <li>the method's calls to other children, a {@code checkpoint()} of a durable child, and the reminders of a child
  *       that is not durable;
- *   <li>the changes of a method that throws a business exception itself, calls {@code setRollbackOnly()}, or catches
+ *   <li>the changes of a method that throws an answer exception itself, calls {@code setRollbackOnly()}, or catches
  *       the exception of a bean's commit. Change the state last;
  *   <li>anything after the commit of a reactive transaction, or of a bean that a {@code @Scheduled} method without a
  *       transaction calls.

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * {@code spec(spec -> spec.name(EntityName.of("cart", "ann")))} before {@code start()}. A probe has no tenants, and ignores one in the name.
  *
  * <p> A rollback does not undo what
- * the child has done to a mock. A business exception of {@code onStart} comes out of {@code start}.
+ * the child has done to a mock. An answer exception of {@code onStart} comes out of {@code start}.
  *
  * @param <C> the class of the child
  */

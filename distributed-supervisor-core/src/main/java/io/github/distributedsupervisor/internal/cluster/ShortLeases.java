@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ShortLeases {
 
-    /** For the memory set-up. */
+    /** For the network set-up. */
     ShortLeases NONE = new ShortLeases() {};
 
     /** A short lease of this process. Once it is given up, it never holds again. */
@@ -89,7 +89,7 @@ public interface ShortLeases {
         void yieldAfterMerge();
     }
 
-    /** False in the memory set-up. */
+    /** False in the network set-up. */
     default boolean exist() {
         return false;
     }

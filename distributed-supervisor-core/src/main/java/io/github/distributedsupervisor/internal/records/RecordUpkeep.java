@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the sweep does for the records. The defaults are those of the memory set-up.  */
+/** What the sweep does for the records. The defaults are those of the network set-up.  */
 public interface RecordUpkeep {
 
     /** How long the record of a removed child is kept. */

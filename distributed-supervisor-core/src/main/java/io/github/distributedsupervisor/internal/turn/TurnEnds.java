@@ -56,7 +56,7 @@ public final class TurnEnds {
         this.commits = commits;
     }
 
-    /** Replaces the business exceptions that the spec lists. Can be called on any thread. */
+    /** Replaces the answer exceptions that the spec lists. Can be called on any thread. */
     public void follow(Set<String> answers) {
         ofSpec = answers;
     }

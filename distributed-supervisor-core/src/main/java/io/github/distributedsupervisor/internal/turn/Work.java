@@ -61,7 +61,7 @@ public interface Work {
         return null;
     }
 
-    /** Whether this obstacle ends a run like a business exception, instead of causing a retry. */
+    /** Whether this obstacle ends a run like an answer exception, instead of causing a retry. */
     default boolean endsAt(Obstacle obstacle) {
         return false;
     }

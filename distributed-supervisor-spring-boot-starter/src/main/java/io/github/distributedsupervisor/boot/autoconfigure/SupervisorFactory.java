@@ -224,7 +224,7 @@ class SupervisorFactory {
         if (stores == null) {
             throw new InvalidSupervisorSetupException(
                     "The set-up is " + setUp + ", but its beans are missing. Either the application was compiled ahead"
-                            + " of time for the memory set-up, or its DataSource is defined after the supervisor's"
+                            + " of time for the network set-up, or its DataSource is defined after the supervisor's"
                             + " auto-configuration.",
                     "Build with the properties that choose the set-up in production, or declare the DataSource in a"
                             + " configuration of the application." + SetUpRules.OR_MEMORY);

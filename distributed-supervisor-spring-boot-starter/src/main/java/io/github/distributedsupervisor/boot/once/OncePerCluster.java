@@ -143,7 +143,7 @@ public @interface OncePerCluster {
      * also retried after a statement or lock timeout. After 15 attempts, which take over five minutes, it fails too.
      *
      * <p>Turn it off for a method that has {@code @Async}, calls workers or writes to another database. If its node dies
-     * just after the commit, the run is then repeated. The same holds in the memory set-up, and for a method whose
+     * just after the commit, the run is then repeated. The same holds in the network set-up, and for a method whose
      * transactions are those of the services that it calls.
      *
      * @return true by default
@@ -155,7 +155,7 @@ public @interface OncePerCluster {
      * the life of the cluster, and not at each start. After an exception it is retried, with delays that grow to a minute,
      * until it succeeds, or until its transaction has met a conflict or a limit 400 times. The job needs a
      * {@linkplain #value name}, which tells that it has run. To run it once more, give it another one.
-     * In the memory set-up, the life of the cluster ends when its last node stops.
+     * In the network set-up, the life of the cluster ends when its last node stops.
      *
      * @return false by default, with which such a method fails the start
      * @since 0.7.0

@@ -45,7 +45,7 @@ public final class ReferenceTables {
                         + " where they apply `remaining` and `database-problem`. A standby has the status `STANDBY`."));
         rows.add(List.of(
                 code(SupervisorHealthIndicator.REASON),
-                "Only in the memory set-up, while the node has no lease: what it waits for."));
+                "Only in the network set-up, while the node has no lease: what it waits for."));
         rows.add(
                 List.of(
                         codes(Arrays.stream(ChildStatus.values())

@@ -19,7 +19,7 @@ public sealed interface Reply {
      * The child threw an exception.
      *
      * @param crashed false when the exception is an answer
-     * @param refused whether the caller gets it as itself: an interceptor threw it, or it is a business exception of an entity
+     * @param refused whether the caller gets it as itself: an interceptor threw it, or it is an answer exception of an entity
      * @param thrown null when only the text is sent, as for an error
      */
     record Failed(

@@ -1,5 +1,5 @@
 /**
- * Keeps the only record of each child in the map, in the memory set-up. The records end with the last node.
+ * Keeps the only record of each child in the map, in the network set-up. The records end with the last node.
  *
  * <h2>Limits</h2>
  *

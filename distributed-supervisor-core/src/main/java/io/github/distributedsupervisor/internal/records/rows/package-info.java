@@ -50,7 +50,7 @@
  *
  * <h2>Starts</h2>
  *
- * <p>A child whose first {@code onStart} throws a business exception has never run, so no old copy could bring it back.
+ * <p>A child whose first {@code onStart} throws an answer exception has never run, so no old copy could bring it back.
  * Its tombstone is deleted before the caller gets the answer, unless it has replaced that of an earlier child.
  *
  * <p>The first start of a child succeeds only when its record is saved. A coordinator takes over a first

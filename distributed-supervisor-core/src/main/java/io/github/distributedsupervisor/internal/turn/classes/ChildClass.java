@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * but not the declaration of the type.
  *
  * @param entity whether it has the rules of {@link SupervisedEntity}
- * @param answers the names of the classes that it lists as business exceptions
+ * @param answers the names of the classes that it lists as answer exceptions
  */
 public record ChildClass(
         Declared declared,

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Classifies the exceptions of turns and of durable listeners. Pure functions, which may call methods of an exception.
  *
- * @param ofSpec the names of the business exceptions that the spec lists
+ * @param ofSpec the names of the answer exceptions that the spec lists
  */
 public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofSpec, CallRules calls) {
 
@@ -137,7 +137,7 @@ public record ExceptionRules(Subject subject, ChildClass traits, Set<String> ofS
                         && !(failure instanceof RuntimeException || DatabaseExceptions.isOne(failure)));
     }
 
-    /** Whether the application has named this exception as a business exception. */
+    /** Whether the application has named this exception as an answer exception. */
     public boolean isListed(Throwable failure) {
         return failure instanceof ChildReplyException
                 || (traits.entity() && ClientErrors.isOne(failure))

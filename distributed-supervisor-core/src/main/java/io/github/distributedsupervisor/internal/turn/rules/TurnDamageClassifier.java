@@ -37,7 +37,7 @@ public final class TurnDamageClassifier {
 
     private TurnDamageClassifier() {}
 
-    /** @param expected whether the exception is a business exception or asks for a retry */
+    /** @param expected whether the exception is an answer exception or asks for a retry */
     static Case caseOf(FailedTurn turn, boolean expected, Loss loss) {
         if (turn.work() == WorkKind.ONCE_CALL && (turn.wasInterrupted() || (!expected && turn.isOfUnconfirmedSave()))) {
             return Case.INTERRUPTED_ONCE_CALL;

@@ -13,7 +13,7 @@ public final class TurnFailureClassifier {
 
     /** The first that fits applies. */
     enum Case {
-        /** A run has met an obstacle once too often, and its transaction is over. It ends like a business exception. */
+        /** A run has met an obstacle once too often, and its transaction is over. It ends like an answer exception. */
         GIVEN_UP,
         /** An interceptor has refused the call, which is its answer. */
         REFUSED_CALL,
@@ -83,7 +83,7 @@ public final class TurnFailureClassifier {
     }
 
     private static boolean isTransient(FailedTurn turn, boolean expected, boolean chosen) {
-        // inside the transaction, each conflict rolls back, even if a business exception wraps it
+        // inside the transaction, each conflict rolls back, even if an answer exception wraps it
         return turn.isConflictOrOutage(expected, chosen && turn.stage() != Stage.OPEN)
                 || (!(turn.failure() instanceof Error) && (mayComeFromStop(turn) || turn.meetsSetback()));
     }

@@ -37,13 +37,13 @@ package io.github.distributedsupervisor.internal.turn.rules;
  *
  * <ul>
  *   <li>In a worker's run, a checked exception that is not listed rolls back like a {@code RetryLaterException}.
- *   <li>In a run, a limit of the database is a transient failure, until {@code RunLimit} makes it a business exception.
+ *   <li>In a run, a limit of the database is a transient failure, until {@code RunLimit} makes it an answer exception.
  *       It does so at once for a job, and otherwise after many attempts.
- *   <li>A job never crashes. It decides whether its exception counts as a business exception or as a
+ *   <li>A job never crashes. It decides whether its exception counts as an answer exception or as a
  *       {@code RetryLaterException}.
- *   <li>A listed exception of the application stays a business exception, whatever its cause is.
- *   <li>The exception of a child's {@code @Scheduled} method goes to the scheduler's error handler and counts as a
- *       business exception. A failed commit in a non-transactional child does not.
+ *   <li>A listed exception of the application stays an answer exception, whatever its cause is.
+ *   <li>The exception of a child's {@code @Scheduled} method goes to the scheduler's error handler and counts as an
+ *       answer exception. A failed commit in a non-transactional child does not.
  *   <li>In a timer, a {@code RetryLaterException} is unexpected.
  *   <li>A run or message that a stop has interrupted never ends with a result. For a message, the interruption is a
  *       transient failure.
@@ -101,7 +101,7 @@ public final class TurnRules {
     public enum End {
         RESULT,
         BUSINESS_EXCEPTION,
-        /** A business exception whose transaction commits, unless that turns out to be a {@link #ROLLBACK}. */
+        /** An answer exception whose transaction commits, unless that turns out to be a {@link #ROLLBACK}. */
         COMMITTING_EXCEPTION,
         /** SQL of an entity was refused, because it would have committed apart from the turn. */
         SEPARATE_SQL,
@@ -112,7 +112,7 @@ public final class TurnRules {
         FATAL_ERROR,
         /** The instance had crashed already, such as by {@code stopAbnormally}. */
         ABNORMAL_STOP,
-        /** The same, and the method has then thrown a business exception. */
+        /** The same, and the method has then thrown an answer exception. */
         ABNORMAL_STOP_WITH_ANSWER,
         /** A stop or a lost save has cut work short that is retried. */
         INTERRUPTION,
@@ -120,7 +120,7 @@ public final class TurnRules {
         TRANSIENT_FAILURE,
         NO_TRANSACTION,
         FAILED_COMMIT,
-        /** The commit has failed with a business exception. */
+        /** The commit has failed with an answer exception. */
         REFUSED_COMMIT,
         UNKNOWN_COMMIT,
         BROKEN_TRANSACTION

@@ -315,7 +315,7 @@ public final class OnceCalls {
                             List.of(parts.child().maker.type(), failure.getClass(), "key"),
                             "child '" + parts.name() + "' keeps a "
                                     + failure.getClass().getName()
-                                    + " as the result of a request key, because a checked exception is a business exception."
+                                    + " as the result of a request key, because a checked exception is an answer exception."
                                     + " Each retry with that key gets it again. If the method may run again, catch the"
                                     + " exception and throw a RetryLaterException");
         }

@@ -110,15 +110,15 @@ class TurnRulesPageTest {
     private static String textOf(End end) {
         return switch (end) {
             case RESULT -> "a result";
-            case BUSINESS_EXCEPTION -> "a business exception";
-            case COMMITTING_EXCEPTION -> "a business exception that Spring commits";
+            case BUSINESS_EXCEPTION -> "an answer exception";
+            case COMMITTING_EXCEPTION -> "an answer exception that Spring commits";
             case SEPARATE_SQL -> "SQL without `@Transactional`, or a change in a `readOnly` method";
             case ROLLBACK -> "a rollback";
             case RETRY_LATER -> "`RetryLaterException`";
             case CRASH -> "an unexpected exception";
             case FATAL_ERROR -> "a fatal error of the JVM";
             case ABNORMAL_STOP -> "`stopAbnormally` in a durable child";
-            case ABNORMAL_STOP_WITH_ANSWER -> "`stopAbnormally` and a business exception";
+            case ABNORMAL_STOP_WITH_ANSWER -> "`stopAbnormally` and an answer exception";
             case INTERRUPTION -> "an interruption of a once-call or run by a stop";
             case TRANSIENT_FAILURE -> "a transient failure";
             case NO_TRANSACTION -> "no connection to begin with";

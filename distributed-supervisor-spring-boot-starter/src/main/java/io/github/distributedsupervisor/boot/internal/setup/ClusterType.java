@@ -2,7 +2,7 @@ package io.github.distributedsupervisor.boot.internal.setup;
 
 /** Who decides which nodes run children. */
 public enum ClusterType {
-    /** The memory set-up: a majority of the nodes. */
+    /** The network set-up: a majority of the nodes. */
     NETWORK,
     /** The database set-up: a row in the database, through which the nodes also find each other. */
     DATABASE;

@@ -6,7 +6,7 @@ import org.springframework.util.StringUtils;
 /**
  * The set-up that {@link SetUpRules} has chosen for an application.
  *
- * @param type {@code NETWORK} is the memory set-up
+ * @param type {@code NETWORK} is the network set-up
  * @param reason completes the word "because"
  */
 public record SetUp(ClusterType type, String reason) {

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses between the database and the memory set-up. The first row that fits applies:
+ * Chooses between the database and the network set-up. The first row that fits applies:
  *
  * <ol>
  *   <li>{@code cluster.type} names the set-up.
@@ -114,7 +114,7 @@ public final class SetUpRules {
     private static SetUp memory(Facts facts, String reason) {
         if (facts.hadStore()) {
             throw new InvalidSupervisorSetupException(
-                    "distributed-supervisor.store.type is 'jdbc', but " + reason + ". That is the memory set-up, which"
+                    "distributed-supervisor.store.type is 'jdbc', but " + reason + ". That is the network set-up, which"
                             + " has no store, so it would not see the stored children.",
                     KEEP_STORED + " To begin without them, remove"
                             + " distributed-supervisor.store.type, and set distributed-supervisor.cluster.type=network.");

@@ -67,7 +67,7 @@ import org.springframework.util.unit.DataSize;
  * @param nodeMonitoring Nodes that tell their listeners when a node joins or leaves.
  * @param messagePackages Packages, with their subpackages, whose classes may be sent and saved beside those of the
  *     application and its children.
- * @param answers Full class names of unchecked exceptions that, with their subclasses, are business exceptions for all
+ * @param answers Full class names of unchecked exceptions that, with their subclasses, are answer exceptions for all
  *     children.
  * @param propagate 'mdc', keys of ThreadLocalAccessors, or static ThreadLocals, whose values must travel
  *     with each message, even if they are large or look like credentials. A call fails if one cannot.

@@ -54,7 +54,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
  *       threw a {@code RetryLaterException}, or a stream ended for another reason before its first element, unless you
  *       use {@code ServerSentEvents}.
  *   <tr><td>504 <td>{@code ChildCallTimeoutException}, {@code OutcomeUnknownException}
- *   <tr><td>its own <td>a business exception that is a {@code ResponseStatusException} or has {@code @ResponseStatus}
+ *   <tr><td>its own <td>an answer exception that is a {@code ResponseStatusException} or has {@code @ResponseStatus}
  *   <tr><td>500 <td>a crash, the failure of a nested call, or any other failure of the library
  * </table>
  *

@@ -5,7 +5,7 @@ import io.github.distributedsupervisor.RequestKey;
 /** Each method runs the {@link Script} with the given id. */
 interface Desk {
 
-    /** A business exception. */
+    /** An answer exception. */
     class Refused extends RuntimeException {
         Refused(Throwable cause) {
             super("refused", cause);

@@ -16,7 +16,7 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 
 /**
- * Looks for children in the database of an application whose properties imply the memory set-up. It uses plain JDBC and
+ * Looks for children in the database of an application whose properties imply the network set-up. It uses plain JDBC and
  * portable SQL, because that application may have any database, and need not have Spring's JDBC module.
  */
 public final class StoredChildren {

@@ -44,7 +44,7 @@
  * <h2>Rollbacks</h2>
  *
  * <p>After a rollback, a new instance starts, because {@code restoreState} need not work twice on one object. The
- * receipt of a business exception is saved alone, with the state from before the method. A stop saves no state of its
+ * receipt of an answer exception is saved alone, with the state from before the method. A stop saves no state of its
  * own.
  *
  * <p>A conflict or an outage does not count towards a quarantine, or an outage would quarantine all busy children. Its
