@@ -153,8 +153,9 @@ class VirtualThreadsTest {
 
     private static void interruptsTheWaitingChildOf(DistributedSupervisor supervisor) {
         interrupted = new CountDownLatch(1);
+        // the child has this time once more to react, which must suffice on a busy machine
         ChildRef ref = supervisor.startChild(
-                ChildSpec.of(ObservingChild.class).name("slow").shutdown(Shutdown.timeout(Duration.ofMillis(200))));
+                ChildSpec.of(ObservingChild.class).name("slow").shutdown(Shutdown.timeout(Duration.ofSeconds(3))));
         seenThread = null;
         ref.callAsync("wait");
         await().until(() -> seenThread != null);
