@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entities answer through each node that reaches the database, whatever happens to the other one. */
 class AlwaysOnTest {
@@ -239,14 +241,16 @@ class AlwaysOnTest {
         assertThat(cluster.awaitRunning("counter:" + prefix + id).incarnation()).isEqualTo(incarnation);
     }
 
-    @Test
-    void callsThatWaitBehindATurnGoToTheNewHostWhenTheirNodeHasLostItsLease() {
+    /** The running turn ends before its node has noticed the new host, or after it has begun to stop the instance. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callsThatWaitBehindATurnGoToTheNewHostWhenTheirNodeHasLostItsLease(boolean noticed) {
         int id = idOn(1);
         CompletableFuture<Boolean> gate = new CompletableFuture<>();
-        GATES.put("running", gate);
-        CompletableFuture<Integer> running = onNewThread(() -> counter(0, id).add("running"));
-        await().until(() -> RUNS.containsKey("running"));
-        CompletableFuture<Integer> waiting = onNewThread(() -> counter(0, id).add("waiting"));
+        GATES.put(prefix + "running", gate);
+        CompletableFuture<Integer> running = onNewThread(() -> counter(0, id).add(prefix + "running"));
+        await().until(() -> RUNS.containsKey(prefix + "running"));
+        CompletableFuture<Integer> waiting = onNewThread(() -> counter(0, id).add(prefix + "waiting"));
 
         cluster.database().makeUnavailableFor(1);
 
@@ -256,6 +260,7 @@ class AlwaysOnTest {
             cluster.database().makeAvailable();
             await().until(() ->
                     cluster.supervisor(1).operations().local().store().problem() == null);
+            await().during(Duration.ofSeconds(noticed ? 2 : 0)).until(() -> true);
             gate.complete(true);
         }
         assertThat(running).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(RetryLaterException.class);

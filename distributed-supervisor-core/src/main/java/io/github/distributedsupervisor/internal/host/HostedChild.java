@@ -379,6 +379,11 @@ public final class HostedChild {
         return lease != null && lease.lapsed();
     }
 
+    /** Whether a turn runs or is being saved. A stop would give up its answer, so its caller would not learn the outcome. */
+    boolean awaitsOutcome() {
+        return !process().isListener() && (process().delaysStop() || process().isSaving());
+    }
+
     /** For how long it has handled messages. */
     long openMillis(long nowMillis) {
         return openedAtMillis == NOT_OPEN ? 0 : nowMillis - openedAtMillis;

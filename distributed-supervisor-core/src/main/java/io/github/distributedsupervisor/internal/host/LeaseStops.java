@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets the children that a short lease holds wait, stop or leave, as the keeper of that lease asks. Control thread only. */
 public final class LeaseStops {
 
-    private static final long LOOK_MILLIS = 20;
+    static final long LOOK_MILLIS = 20;
 
     /** A busy entity stays this long before it leaves for a wish, so that two processes do not only pass it back and forth. */
     private static final long LEAST_MILLIS = 100;
@@ -74,8 +74,7 @@ public final class LeaseStops {
         boolean waits = parts.time().millis() < latestMillis;
         List<HostedChild> busy = new ArrayList<>();
         for (HostedChild child : lost) {
-            boolean works = child.process().delaysStop() || child.process().isSaving();
-            if (waits && works && !child.process().isListener() && !child.gone()) {
+            if (waits && child.awaitsOutcome() && !child.gone()) {
                 busy.add(child);
             } else {
                 fence(child);

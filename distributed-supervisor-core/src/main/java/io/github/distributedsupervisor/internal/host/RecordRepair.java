@@ -61,7 +61,7 @@ public final class RecordRepair {
         if (record != null && record.incarnation() >= child.record().incarnation()) {
             if (record.incarnation() > child.record().incarnation()
                     || !record.hostedBy(context.directory().self())) {
-                life.stopReplaced(child);
+                stopReplaced(child);
                 return;
             }
             if (record.revision() >= child.record().revision()) {
@@ -78,7 +78,7 @@ public final class RecordRepair {
     public void continueAs(ChildRecord record) {
         verify(record.name(), child -> {
             if (child.record().incarnation() < record.incarnation() && !child.writer.adopt(record)) {
-                life.stopReplaced(child);
+                stopReplaced(child);
             }
         });
     }
@@ -87,7 +87,7 @@ public final class RecordRepair {
     public void stopObsolete(String name, long incarnation) {
         verify(name, child -> {
             if (child.record().incarnation() == incarnation) {
-                life.stopReplaced(child);
+                stopReplaced(child);
             }
         });
     }
@@ -100,7 +100,16 @@ public final class RecordRepair {
                     .verifyOwnership(
                             child.record(),
                             () -> ifSettled(child, repair),
-                            () -> context.threads().control().execute(() -> ifSettled(child, life::stopReplaced)));
+                            () -> context.threads().control().execute(() -> ifSettled(child, this::stopReplaced)));
+        }
+    }
+
+    /** An entity without its lease begins no turn, so the one that is running may first learn that its row is taken. */
+    private void stopReplaced(HostedChild child) {
+        if (child.writer.isHeldAlone() && child.lacksLease() && child.awaitsOutcome()) {
+            context.threads().control().after(LeaseStops.LOOK_MILLIS, () -> ifSettled(child, this::stopReplaced));
+        } else {
+            life.stopReplaced(child);
         }
     }
 
