@@ -33,7 +33,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Runs the code before and after the steps of docs/guide/listeners.md and docs/guide/jobs.md on a real node. */
+/** Runs the code before and after the steps of the recipes in docs/migration on a real node. */
 @SpringBootTest(
         classes = MigrationStepsTest.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.NONE,
