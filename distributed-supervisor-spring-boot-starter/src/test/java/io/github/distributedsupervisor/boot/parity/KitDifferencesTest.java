@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Shows each difference from a node that docs/guide/testing.md lists. */
+/** Shows each difference from a node that docs/guide/testing.md and docs/reference/testing.md list. */
 @AutoConfigureTestSupervisor
 @ExtendWith(OutputCaptureExtension.class)
 class KitDifferencesTest extends LoyaltyTests {
