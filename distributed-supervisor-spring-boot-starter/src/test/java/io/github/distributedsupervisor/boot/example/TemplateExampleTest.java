@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
 
-/** The template and the timeout that the Javadoc of ChildSpec and docs/guide/entities.md show. */
+/** The template and the declaration of docs/workers/children.md, and the timeout of docs/guide/entities.md. */
 class TemplateExampleTest {
 
     interface Meter {
@@ -52,6 +52,11 @@ class TemplateExampleTest {
         }
 
         @Bean
+        ChildSpec mainMeter() {
+            return ChildSpec.of(MeterChild.class).name("main-meter").args("MWh");
+        }
+
+        @Bean
         DistributedSupervisorCustomizer meterTemplate() {
             return builder -> builder.onDemand(ChildSpec.of(MeterChild.class)
                     .args("kWh")
@@ -78,6 +83,11 @@ class TemplateExampleTest {
                             .unitAfter(2_000)
                             .join())
                     .hasCauseInstanceOf(ChildCallTimeoutException.class);
+
+            cluster.awaitRunning("main-meter");
+            Meter declared =
+                    supervisor.ref("main-meter").timeout(Duration.ofMinutes(2)).as(Meter.class);
+            assertThat(declared.unitAfter(0).join()).isEqualTo("MWh");
         }
     }
 }

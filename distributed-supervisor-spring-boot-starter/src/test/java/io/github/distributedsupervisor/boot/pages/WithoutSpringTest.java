@@ -8,6 +8,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
@@ -17,7 +18,10 @@ import io.github.distributedsupervisor.RecommendedHazelcastSettings;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.SupervisedChild;
+import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.ChildStartException;
+import io.github.distributedsupervisor.exception.DifferentArgumentsException;
 import io.github.distributedsupervisor.operations.ChildReport.ScheduleReport;
 import io.github.distributedsupervisor.operations.SavedState;
 import java.time.Duration;
@@ -49,6 +53,13 @@ class WithoutSpringTest {
     }
 
     record ReportChild(int year) implements Child {
+        @Override
+        public void onStart(ChildContext context) {
+            if (year < 0) {
+                throw new IllegalStateException("there is no such year");
+            }
+        }
+
         @Override
         public Object onCall(Object message) {
             return year;
@@ -136,6 +147,48 @@ class WithoutSpringTest {
 
         assertThat(supervisor.<Integer>call("report-2026", "year")).isEqualTo(2026);
         assertThat(supervisor.<Integer>call("report", "year")).isEqualTo(2027);
+    }
+
+    @Test
+    void getOrStartRefusesOtherArguments() {
+        supervisor.getOrStart("yearly", ChildSpec.of(ReportChild.class).args(2026));
+
+        assertThatThrownBy(() -> supervisor.getOrStart(
+                        "yearly", ChildSpec.of(ReportChild.class).args(2027)))
+                .isInstanceOf(DifferentArgumentsException.class);
+    }
+
+    @Test
+    void aFailedFirstStartLeavesNoChild() {
+        ChildSpec spec = ChildSpec.of(ReportChild.class).name("never");
+
+        assertThatThrownBy(() -> supervisor.startChild(spec.args(-1))).isInstanceOf(ChildStartException.class);
+
+        assertThat(supervisor.whereis("never")).isEmpty();
+    }
+
+    @Test
+    void aFailedUpdateKeepsTheNewSpecAndItsLimit() {
+        ChildSpec spec = ChildSpec.of(ReportChild.class)
+                .backOff(Duration.ofSeconds(5), Duration.ofMinutes(1))
+                .intensity(3, Duration.ofMinutes(10));
+        supervisor.startChild(spec.name("updated").args(2026));
+
+        assertThatThrownBy(() -> supervisor.update(spec.name("updated").args(-1).intensity(1, Duration.ofHours(1))))
+                .isInstanceOf(ChildStartException.class);
+
+        await().until(() -> supervisor.whereis("updated").orElseThrow().status() == ChildStatus.QUARANTINED);
+    }
+
+    @Test
+    void aChildStartsOnTheLocalNode() {
+        SupervisorNode here = supervisor.nodes().stream()
+                .filter(SupervisorNode::local)
+                .findAny()
+                .orElseThrow();
+        supervisor.startChild(ChildSpec.of(ReportChild.class).name("upload-7").args(2026), here);
+
+        assertThat(supervisor.localChildren()).containsKey("upload-7");
     }
 
     @Test
