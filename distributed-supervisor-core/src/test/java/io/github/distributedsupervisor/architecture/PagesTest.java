@@ -37,6 +37,8 @@ class PagesTest {
     private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern QUOTATION = Pattern.compile("\"([^\"]+)\"");
     private static final Pattern JOINED_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
+    private static final Pattern RELEASE_IN_TABLE = Pattern.compile("(?m)^\\| (\\d+[.]\\d+[.]\\d+) \\|");
+    private static final Pattern OWN_VERSION = Pattern.compile("<version>(\\d[\\d.]*)");
     private static final Pattern COMMIT = Pattern.compile("\\b(?=\\d*[a-f])(?=[a-f]*\\d)[\\da-f]{7,40}\\b");
 
     @Test
@@ -156,6 +158,44 @@ class PagesTest {
                     .filteredOn(COMMIT.asPredicate())
                     .allMatch(line -> page.endsWith("upgrading.md") && line.matches("\\| [\\d.]+ \\| \\w+ \\|"));
         }
+    }
+
+    @Test
+    void onlyThePagesAboutUpgradesNameEarlierReleases() throws IOException {
+        String current = find(OWN_VERSION, ROOT.resolve("pom.xml")).findFirst().orElseThrow();
+        List<String> earlier = find(RELEASE_IN_TABLE, ROOT.resolve("docs/operations/upgrading.md"))
+                .filter(release -> !release.equals(current))
+                .toList();
+        assertThat(earlier).hasSizeGreaterThan(5);
+
+        Pattern mention = mentionOf(earlier);
+        List<String> found = new ArrayList<>();
+        for (Path page : pages()) {
+            if (Stream.of("CHANGELOG.md", "upgrading.md", "formats.md").noneMatch(page::endsWith)) {
+                mention.matcher(Files.readString(page))
+                        .results()
+                        .forEach(match -> found.add(page + ": " + match.group()));
+            }
+        }
+        assertThat(found).isEmpty();
+    }
+
+    @Test
+    void tellsReleasesFromOtherNumbers() {
+        Pattern mention = mentionOf(List.of("0.0.1", "0.7.0"));
+
+        assertThat(List.of("nodes of 0.7.0.", "0.7.0-SNAPSHOT", "Release 0.7 or earlier", "before 0.0.1"))
+                .allMatch(mention.asPredicate());
+        assertThat(List.of("127.0.0.1", "10.7.0.3", "a pause of 0.7 s", "0.8.0-SNAPSHOT"))
+                .noneMatch(mention.asPredicate());
+    }
+
+    /** Two digits alone may be a measured figure, so they count only after the word "release". */
+    private static Pattern mentionOf(List<String> releases) {
+        return Pattern.compile(releases.stream()
+                .map(release -> "(?<![\\d.])" + Pattern.quote(release) + "(?![.]?\\d)|[Rr]elease\\s"
+                        + Pattern.quote(release.substring(0, release.lastIndexOf('.'))) + "\\b")
+                .collect(Collectors.joining("|")));
     }
 
     @Test
