@@ -570,8 +570,8 @@ abstract class SupportContract {
         FailedMessage dead = operations.messages().failed(1).get(0);
         assertThat(dead.arguments()).isEqualTo("[Content[items=[delivery], address=" + address + ", card=(hidden)]]");
         jdbc.update(
-                "insert into supervised_message (cluster_name, supervisor_name, receiver, due_at, due_since, failure, content)"
-                        + " select cluster_name, supervisor_name, receiver, -1, due_since, 'refused', content"
+                "insert into supervised_message (cluster_name, supervisor_name, receiver, due_at, retry_at, due_since, failure, content)"
+                        + " select cluster_name, supervisor_name, receiver, -1, -1, due_since, 'refused', content"
                         + " from supervised_message where id = ?",
                 dead.id());
 
