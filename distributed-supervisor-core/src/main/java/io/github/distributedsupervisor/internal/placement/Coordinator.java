@@ -222,11 +222,10 @@ public final class Coordinator {
         boolean ensured = StartIds.isEnsured(id);
         String firstHost = node == null || ensured ? null : context.claims().firstHost(node);
         long lowest = context.takeovers().lowestIncarnation(now);
-        ChildRecord created = firstNodes.withReason(
-                ChildRecord.create(RunPlanner.begin(spec, now), previous, firstHost, id, lowest, now),
-                asker,
-                previous,
-                view);
+        ChildRecord anew = ChildRecord.create(RunPlanner.begin(spec, now), previous, firstHost, id, lowest, now);
+        // until its claim, the record names the chosen node, because a pass does not know who has asked for the child
+        ChildRecord created =
+                firstNodes.withReason(firstHost == null ? anew.resumed(node, now) : anew, asker, previous, view);
         ChildRecord promised = directory.self().equals(firstHost) ? host.withPromise(created) : created;
         if (promised == null) {
             replyTo.accept(NodeReply.RETRY);

@@ -159,6 +159,29 @@ class BuildSimulationTest {
         assertThat(added.host().count()).as("blue still balances").isPositive();
     }
 
+    /** A pass of the coordinator may see a new record before its node has claimed it. */
+    @ParameterizedTest
+    @MethodSource("fewSeeds")
+    void newChildrenRunOnTheBuildThatAsksForThem(long seed) {
+        Deployment cluster = new Deployment(seed, 2);
+        SimulatedNode green = cluster.add(GREEN);
+        List<String> names = namesOf("new-", 200);
+        cluster.simulation.names.addAll(names);
+
+        for (List<String> some : IntStream.range(0, 50)
+                .mapToObj(i -> names.subList(4 * i, 4 * i + 4))
+                .toList()) {
+            some.forEach(name -> cluster.builds.start(green, Deployment.spec(name, 0, List.of())));
+            green.pause(); // its claims wait
+            cluster.simulation.runFor(150);
+            green.resume(false);
+            cluster.simulation.runFor(20);
+        }
+        cluster.simulation.runFor(Simulation.SWEEP);
+
+        cluster.assertRuns(names, GREEN);
+    }
+
     @ParameterizedTest
     @MethodSource("fewSeeds")
     void aSwitchMovesEachCalledChildOnceInEachDirection(long seed) {
