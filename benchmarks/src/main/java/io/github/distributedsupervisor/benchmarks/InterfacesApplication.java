@@ -1,6 +1,8 @@
 package io.github.distributedsupervisor.benchmarks;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.RequestKey;
@@ -14,6 +16,8 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Profile;
 import org.springframework.transaction.annotation.Transactional;
@@ -71,11 +75,34 @@ class InterfacesApplication {
         int measure(Parcel parcel);
 
         Flux<Parcel> copies(Parcel parcel);
+
+        boolean startAndStopLinked();
     }
+
+    interface Socket {
+        int send(Parcel parcel);
+    }
+
+    @Profile(PROFILE)
+    @SupervisedChild("feed")
+    static class FeedChild implements Child {}
 
     @Profile(PROFILE)
     @SupervisedChild(value = "desk", onDemand = true)
     static class DeskChild implements Desk, Child {
+
+        private @Nullable ChildContext context;
+
+        @Override
+        public void onStart(ChildContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public boolean startAndStopLinked() {
+            ChildContext own = Objects.requireNonNull(context);
+            return own.stopLinked(own.startLinked(ChildSpec.of(FeedChild.class)));
+        }
 
         @Override
         public int measure(Parcel parcel) {

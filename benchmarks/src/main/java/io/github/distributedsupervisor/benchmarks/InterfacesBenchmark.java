@@ -27,11 +27,18 @@ public final class InterfacesBenchmark {
         NAMED_EVENT,
         REMINDER,
         STREAM,
+        REGISTRATION,
+        REGISTERED_CALL,
+        WATCH,
+        TOPIC,
+        LINKED_CHILD,
+        ENSURE_ALL,
         OVERVIEW,
         CHILDREN,
         CHILD,
         STATE,
         FAILED_MESSAGES,
+        FAILED_OF_KEY,
         RETRY,
         PURGE
     }
@@ -70,7 +77,7 @@ public final class InterfacesBenchmark {
         /** The size of each argument, state, event and element. */
         final int bytes;
 
-        /** The number of other entities, and of delayed events. Each ten of them have a tenant. */
+        /** The number of other entities, of registrations, and of delayed events. Each ten of them have a tenant. */
         final int stock;
 
         Input(int bytes, int stock) {

@@ -1,18 +1,25 @@
 package io.github.distributedsupervisor.benchmarks;
 
+import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Registration;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.Topic;
+import io.github.distributedsupervisor.Watch;
 import io.github.distributedsupervisor.benchmarks.InterfacesApplication.Batched;
 import io.github.distributedsupervisor.benchmarks.InterfacesApplication.Desk;
 import io.github.distributedsupervisor.benchmarks.InterfacesApplication.Failing;
+import io.github.distributedsupervisor.benchmarks.InterfacesApplication.FeedChild;
 import io.github.distributedsupervisor.benchmarks.InterfacesApplication.Keyed;
 import io.github.distributedsupervisor.benchmarks.InterfacesApplication.Parcel;
 import io.github.distributedsupervisor.benchmarks.InterfacesApplication.Shelf;
+import io.github.distributedsupervisor.benchmarks.InterfacesApplication.Socket;
 import io.github.distributedsupervisor.benchmarks.InterfacesBenchmark.Cell;
 import io.github.distributedsupervisor.benchmarks.InterfacesBenchmark.Feature;
 import io.github.distributedsupervisor.benchmarks.InterfacesBenchmark.Input;
 import io.github.distributedsupervisor.benchmarks.InterfacesBenchmark.Way;
 import io.github.distributedsupervisor.operations.ChildQuery;
+import io.github.distributedsupervisor.operations.EventKey;
 import io.github.distributedsupervisor.operations.SupervisorOperations;
 import io.github.distributedsupervisor.test.AutoConfigureTestSupervisor;
 import io.github.distributedsupervisor.test.TestSupervisor;
@@ -34,6 +41,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Profile;
@@ -46,6 +54,7 @@ final class InterfacesNode {
 
     private static final long ROUND_NANOS = 30_000_000;
     private static final int DEAD_LETTERS = 100;
+    private static final String TENANT = "measured";
     private static final String SHELF = "shelf:read";
 
     /** The processes, in the order of their starts. All children run on the host, or in the test kit. */
@@ -127,7 +136,7 @@ final class InterfacesNode {
         for (Input input : Input.values()) {
             nodes.put(input, new InterfacesNode(Kind.valueOf(arguments[0]), input));
         }
-        nodes.values().forEach(node -> node.currentTenant.set("measured"));
+        nodes.values().forEach(node -> node.currentTenant.set(TENANT));
         MeasuredNode.serve((command, number) -> {
             Cell cell = Cell.ALL.get(number);
             return Command.valueOf(command) == Command.MEASURE
@@ -145,12 +154,25 @@ final class InterfacesNode {
                         currentTenant.set("tenant-" + i / 10);
                         supervisor.entity(Shelf.class, "other-" + i).put(parcel);
                         publishLater("other-" + i);
+                        register("other-" + i);
                     }
                 })
                 .join();
         supervisor.entity(Shelf.class, "read").put(parcel);
         Collections.nCopies(DEAD_LETTERS, new Failing(parcel)).forEach(context::publishEvent);
         deliver();
+        currentTenant.set(TENANT);
+        register("called");
+        parcels().subscribe(Parcel::acknowledge);
+    }
+
+    private Registration register(String id) {
+        return supervisor.register(
+                "socket:" + id, Socket.class, sent -> sent.text().length());
+    }
+
+    private Topic<Parcel> parcels() {
+        return supervisor.topic("parcels", Parcel.class);
     }
 
     private double micros(Cell cell) throws IOException {
@@ -211,11 +233,31 @@ final class InterfacesNode {
             }
             case STREAM ->
                 supervisor.entity("desk", id, Desk.class).copies(parcel).blockLast();
+            case REGISTRATION -> register(subject).close();
+            case REGISTERED_CALL ->
+                supervisor.child("socket:called", Socket.class).send(parcel);
+            case WATCH -> {
+                Watch watch = supervisor.watchPrefix("socket:called", change -> parcel.acknowledge());
+                awaitRuns(1);
+                watch.close();
+            }
+            case TOPIC -> {
+                parcels().publish(parcel);
+                awaitRuns(1);
+            }
+            case LINKED_CHILD -> supervisor.entity("desk", id, Desk.class).startAndStopLinked();
+            case ENSURE_ALL ->
+                supervisor.ensureAll(
+                        id + "-",
+                        () -> IntStream.range(0, InterfacesApplication.SEVERAL)
+                                .mapToObj(i -> ChildSpec.of(FeedChild.class).name(id + "-" + i))
+                                .toList());
             case OVERVIEW -> operations.overview();
             case CHILDREN -> operations.children(ChildQuery.ALL);
             case CHILD -> operations.child(SHELF).orElseThrow();
             case STATE -> operations.state(SHELF).orElseThrow().value();
             case FAILED_MESSAGES -> operations.messages().failed(DEAD_LETTERS);
+            case FAILED_OF_KEY -> operations.messages().failedOf(EventKey.of("keyed", subject), null, DEAD_LETTERS);
             case RETRY -> operations.messages().repeat(Long.parseLong(subject));
             case PURGE -> operations.purge(subject);
         }
@@ -230,6 +272,7 @@ final class InterfacesNode {
                     case CHILD -> (console ? "child?name=" : "/") + SHELF;
                     case STATE -> "state?name=" + SHELF;
                     case FAILED_MESSAGES -> console ? "messages" : "/messages/backlog";
+                    case FAILED_OF_KEY -> (console ? "messages" : "/messages/backlog") + "?type=keyed&key=" + subject;
                     case RETRY -> (console ? "message?action=repeat&name=" : "/messages/") + subject;
                     case PURGE -> (console ? "child?action=purge&name=" : "/") + subject;
                     default -> throw new IllegalArgumentException(feature.name());
