@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   <caption>Result</caption>
  *   <tr><th>Event <th>Result
  *   <tr><td>the node dies during a run <td>the run is retried with the same {@code scheduledFor}
- *   <tr><td>{@code onSchedule} throws <td>the exception decides. An entity's run is retried with back-off, unless the
- *       exception is listed. Another child asks for that with {@code RetryLaterException}
+ *   <tr><td>{@code onSchedule} throws <td>the exception decides. The run is retried with back-off, unless the
+ *       exception is listed in {@code answers}
  *   <tr><td>its transaction keeps meeting a conflict or a limit of the database <td>a schedule goes on to its next time
  *       after 15 attempts. A reminder stays for an operator after 400, with a due time that never comes
  *   <tr><td>the child moves, or a run exceeds its period <td>the run finishes first; runs never overlap

@@ -5,8 +5,8 @@ import io.github.distributedsupervisor.ChildId;
 import java.util.List;
 
 /**
- * This node has quarantined a child, because it needed more restarts than allowed or two nodes died while they ran it.
- * The child does not run until it is released.
+ * This node has quarantined a child, because it needed more restarts than allowed, caused two fatal errors, or two nodes died
+ * while they ran it. The child does not run until it is released.
  *
  * @param supervisor the name of the supervisor
  * @param id the last instance

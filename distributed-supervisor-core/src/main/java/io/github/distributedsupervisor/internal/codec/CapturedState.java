@@ -29,7 +29,7 @@ import org.slf4j.Logger;
  * format is then {@link #TWO}, the length of the newest state, the newest state, the other state.
  *
  * @param newest the state that was captured last
- * @param other the last state of another version, or for a durable child only that version; null when there is none
+ * @param other the last state of another version, of which a save keeps only that version; null when there is none
  */
 public record CapturedState(byte[] newest, byte @Nullable [] other) {
 
@@ -98,12 +98,12 @@ public record CapturedState(byte[] newest, byte @Nullable [] other) {
     }
 
     /**
-     * What to save beside the states of this version; null when there was no other version. A durable child keeps only that
-     * state's version.
+     * What to save beside the states of this version; null when there was no other version. It is only that state's version,
+     * because its content may have data that the child has deleted since.
      */
-    public byte @Nullable [] otherThan(int version, boolean durable) {
+    public byte @Nullable [] otherThan(int version) {
         byte[] state = versionOf(newest) == version ? other : newest;
-        return state != null && durable ? Arrays.copyOf(state, Integer.BYTES) : state;
+        return state == null ? null : Arrays.copyOf(state, Integer.BYTES);
     }
 
     public static int versionOf(byte[] state) {

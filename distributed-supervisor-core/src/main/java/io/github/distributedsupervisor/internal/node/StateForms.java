@@ -106,7 +106,7 @@ public record StateForms(ChildTypes types, SizeLimits limits, String node) {
         }
     }
 
-    /** Like a save of the child, this keeps unknown fields, and what a rollback needs of the state of another version. */
+    /** Like a save of the child, this keeps unknown fields, and the version that the state had before. */
     private byte[] encode(ChildRecord record, Stateful<?> stateful, Object state, boolean durable) {
         byte[] saved = ReceiptFrame.stateOf(record.state());
         CapturedState before = saved == null ? null : CapturedState.of(saved);
@@ -116,7 +116,7 @@ public record StateForms(ChildTypes types, SizeLimits limits, String node) {
         }
         byte[] newest = limits.checkState(record.name(), CapturedState.encode(stateful, state, types.codec(), kept));
         CapturedState.restore(stateful, newest, /* last= */ true, types.codec(), new KeptFields(durable));
-        byte[] other = before == null ? null : before.otherThan(stateful.stateVersion(), durable);
+        byte[] other = before == null ? null : before.otherThan(stateful.stateVersion());
         return new CapturedState(newest, other).toBytes(limits.state());
     }
 

@@ -19,7 +19,7 @@ class RoomChild implements Room, Child, Stateful<RoomChild.State> {
 
     private static final int KEPT = 200;
     private static final int LONGEST_ANSWER = 4_000;
-    /** Keeps the state below its limit of 1 MB, whatever the alphabet. */
+    /** Keeps the state below 1 MB, whatever the alphabet. */
     private static final int KEPT_CHARACTERS = 200_000;
 
     private final Assistant assistant;

@@ -39,7 +39,7 @@ public final class InstanceState {
     private final String name;
     private final ProcessServices services;
 
-    /** The last state of another version. It is saved together with each new state. */
+    /** The version of the last state that had another one. It is saved together with each new state. */
     private byte @Nullable [] otherState;
 
     /** The saved fields that the child's classes lack; null when there are none. */
@@ -208,7 +208,7 @@ public final class InstanceState {
             KeptFields fields = new KeptFields(child.isDurable());
             CapturedState.restore(stateful, kept.newest(), kept.other() == null, services.codec(), fields);
             keptFields = fields.isEmpty() ? null : fields;
-            otherState = kept.otherThan(stateful.stateVersion(), child.isDurable());
+            otherState = kept.otherThan(stateful.stateVersion());
         } catch (Throwable e) {
             ending.reportIfFatal(e);
             throw unreadable(e);

@@ -649,14 +649,14 @@ class ChildProcessTest {
     }
 
     @Test
-    void keepsTheStateOfTheOtherVersionButNeverReturnsToIt() throws Exception {
+    void erasesTheStateOfTheOtherVersionAndNeverReturnsToIt() throws Exception {
         child.upgrades = true;
         process.start(captured(0, "old"), SHUTDOWN, owner);
         owner.started.await();
         byte[] both =
                 process.stop(StopReason.HANDOFF, true, SHUTDOWN, null).get().state();
         assertThat(CapturedState.of(both).newest()).isEqualTo(captured(1, "state"));
-        assertThat(CapturedState.of(both).other()).isEqualTo(captured(0, "old"));
+        assertThat(CapturedState.of(both).other()).as("only its version").isEqualTo(new byte[Integer.BYTES]);
 
         // now the child is older than the newest state
         byte[] reversed = new CapturedState(captured(2, "newer"), captured(1, "mine")).toBytes(1_000);
