@@ -257,7 +257,7 @@ final class Channel {
         if (pending.repeatable == null) {
             return false;
         }
-        pending.repeatable.loss = lost.cause();
+        pending.repeatable.failed(lost, channels.time.nanos() - pending.sentNanos);
         reached = true; // the casts behind it must not expire while it is retried
         pending.looksForReceiptFirst();
         return true;
@@ -304,6 +304,10 @@ final class Channel {
 
     private void transmit(Pending pending) {
         if (pending.isDone()) {
+            return;
+        }
+        if (pending.repeatable != null && pending.repeatable.givesUp(pending.deadlineNanos - channels.time.nanos())) {
+            finish(pending, null, ChannelFailures.notBegun(name));
             return;
         }
         if (nextSequence == 0) {

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.CallCycleException;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.ChildUnavailableException;
@@ -9,6 +10,7 @@ import io.github.distributedsupervisor.exception.MailboxFullException;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.NodeUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.exception.SupervisorException;
 import io.github.distributedsupervisor.internal.bridge.ApplicationThread;
 import io.github.distributedsupervisor.internal.bridge.LinkedNames;
@@ -39,6 +41,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends calls and casts, and converts the replies to answers and exceptions for the caller. */
@@ -254,7 +258,9 @@ public final class Messenger {
 
     /** The exception for a call to a child that waits for its caller, or may do so. */
     public static CallCycleException cycleOf(List<String> waiting, String name) {
-        String chain = String.join(" -> ", waiting) + " -> " + name;
+        String chain = Stream.concat(waiting.stream(), Stream.of(name))
+                .map(EntityName::readable)
+                .collect(Collectors.joining(" -> "));
         boolean isParent =
                 waiting.stream().anyMatch(each -> LinkedNames.ancestorsOf(each).contains(name));
         return new CallCycleException(
@@ -465,6 +471,9 @@ public final class Messenger {
         }
         if (reply instanceof Reply.TooLarge tooLarge) {
             return new MessageTooLargeException("the answer", name, tooLarge.size(), tooLarge.limit());
+        }
+        if (reply instanceof Reply.Lost lost && lost.isUndone()) {
+            return new RetryLaterException(lost.why());
         }
         if (reply instanceof Reply.Lost lost) {
             return new OutcomeUnknownException(

@@ -1,7 +1,9 @@
 package io.github.distributedsupervisor.internal.calls;
 
 import io.github.distributedsupervisor.exception.ChildCallTimeoutException;
+import io.github.distributedsupervisor.exception.ChildUnavailableException;
 import io.github.distributedsupervisor.exception.OutcomeUnknownException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.calls.content.CallNumber;
 import io.github.distributedsupervisor.internal.calls.content.CallRules;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
@@ -20,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** What the sender knows about a call that takes effect once, which its channel repeats when the answer is lost. */
 final class RepeatableCall {
 
+    /** A child pauses for up to a second after a conflict. */
+    private static final long LONGEST_RESERVE_NANOS = 1_500_000_000L;
+
+    private static final long SHORTEST_RESERVE_NANOS = 100_000_000L;
+
     private final OnceMethod method;
     private final UUID sender;
     private final Map<String, String> context;
@@ -31,6 +38,12 @@ final class RepeatableCall {
 
     /** Why an attempt has no answer; null while the call has certainly not been executed. */
     volatile @Nullable String loss;
+
+    /** Why the last attempt that has certainly had no effect has failed; null without one. */
+    private volatile @Nullable String setback;
+
+    /** The time that another attempt needs; 0 before the second setback. Guarded by the channel's lock. */
+    private long reserveNanos;
 
     /** Whether its child does not exist. An earlier one may have left a receipt. */
     volatile boolean foundNoChild;
@@ -55,6 +68,26 @@ final class RepeatableCall {
         open.remove(number);
     }
 
+    /** Notes an attempt that is to be repeated. */
+    void failed(Reply.Lost reply, long tookNanos) {
+        if (!reply.isUndone()) {
+            loss = reply.cause();
+            return;
+        }
+        if (setback != null) { // the child's pause doubles each time
+            reserveNanos = Math.min(2 * tookNanos + SHORTEST_RESERVE_NANOS, LONGEST_RESERVE_NANOS);
+        }
+        setback = reply.why();
+    }
+
+    /**
+     * Whether a call that keeps rolling back ends now. An attempt that its timeout cuts short would turn the certain failure into an
+     * unknown outcome.
+     */
+    boolean givesUp(long leftNanos) {
+        return loss == null && reserveNanos > 0 && leftNanos < reserveNanos;
+    }
+
     CallNumber number() {
         return new CallNumber(
                 sender, number, Math.min(number, Objects.requireNonNullElse(open.ceiling(0L), number)), method);
@@ -70,12 +103,16 @@ final class RepeatableCall {
     Exception explain(Exception failure, @Nullable Reply reply, String child) {
         boolean fromChild = reply instanceof Reply.TooLarge
                 || (reply instanceof Reply.Failed failed && !Rejection.ignoresReceipts(failed));
-        if (loss == null || fromChild) {
+        String repeatedFor = loss != null ? loss : setback;
+        if (repeatedFor == null || fromChild) {
             return failure;
         }
         if (failure instanceof ChildCallTimeoutException) {
             return new ChildCallTimeoutException(
-                    failure.getMessage() + ". The call was repeated because of this: " + loss);
+                    failure.getMessage() + ". The call was repeated because of this: " + repeatedFor);
+        }
+        if (loss == null) {
+            return reply == null && failure instanceof ChildUnavailableException ? retryLater(failure) : failure;
         }
         OutcomeUnknownException unknown = new OutcomeUnknownException(
                 "the answer of child '" + child + "' is lost (" + loss
@@ -83,5 +120,12 @@ final class RepeatableCall {
                 null);
         unknown.addSuppressed(failure); // not as the cause, which exception handlers would match
         return unknown;
+    }
+
+    private RetryLaterException retryLater(Exception last) {
+        RetryLaterException later =
+                new RetryLaterException("no attempt within the timeout of the call has taken effect: " + setback);
+        later.addSuppressed(last);
+        return later;
     }
 }

@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.exception.OutcomeUnknownException;
 import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.test.SupervisorCluster;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -197,6 +198,21 @@ class TransactionalChildrenTest {
 
         await().untilAsserted(() -> assertLines("a", "b", "c"));
         assertThat(List.of(attempts("b"), attempts("c"))).containsOnly(attempts);
+    }
+
+    @Test
+    void aCallWithAReceiptThatKeepsRollingBackIsToldToRetryLater() throws Exception {
+        cart("rows");
+        Cart hurried =
+                shop.supervisor().ref(name).timeout(Duration.ofSeconds(4)).as(Cart.class);
+
+        assertThatThrownBy(() -> hurried.addKeyed("b", Then.STALE))
+                .isInstanceOf(RetryLaterException.class)
+                .hasMessageContaining("stale");
+
+        assertThat(attempts("b")).isGreaterThan(1);
+        assertLines("a");
+        assertThat(cart.addKeyed("b", Then.NOTHING)).as("the key is free").isEqualTo(2);
     }
 
     @Test

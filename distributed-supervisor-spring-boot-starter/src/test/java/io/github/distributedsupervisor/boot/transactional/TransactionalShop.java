@@ -70,6 +70,7 @@ class TransactionalShop {
         RETRY_LATER_ONCE,
         DEADLOCK_ONCE,
         STALE_ONCE,
+        STALE,
         LOST_BEFORE_ONCE,
         LOST_AFTER_ONCE
     }
@@ -243,7 +244,7 @@ class TransactionalShop {
                 case RETRY_LATER_ONCE -> throw new RetryLaterException("not now");
                 case DEADLOCK_ONCE ->
                     throw new CannotAcquireLockException("deadlock", new SQLException("deadlock detected", "40P01"));
-                case STALE_ONCE -> throw new OptimisticLockingFailureException("stale");
+                case STALE_ONCE, STALE -> throw new OptimisticLockingFailureException("stale");
                 case LOST_BEFORE_ONCE -> FaultyCommits.NEXT.set(FaultyCommits.Failure.LOST_BEFORE);
                 case LOST_AFTER_ONCE -> FaultyCommits.NEXT.set(FaultyCommits.Failure.LOST_AFTER);
             }

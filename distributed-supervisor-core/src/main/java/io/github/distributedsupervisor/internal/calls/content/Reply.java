@@ -73,8 +73,26 @@ public sealed interface Reply {
         public static final Refused LATE = new Refused(Reason.LATE, null);
     }
 
-    /** It is unknown whether the message was executed, because the node or the answer was lost. */
-    record Lost(String cause) implements Reply {}
+    /** It is unknown whether the message was executed, because the node or the answer was lost, unless it {@link #isUndone}. */
+    record Lost(String cause) implements Reply {
+
+        /** A mark in the text, so that a sender that does not know it repeats the call all the same. */
+        private static final String UNDONE = "without effect: ";
+
+        /** For an attempt that has certainly had no effect, and that its sender is to repeat. */
+        public static Lost undone(String cause) {
+            return new Lost(UNDONE + cause);
+        }
+
+        public boolean isUndone() {
+            return cause.startsWith(UNDONE);
+        }
+
+        /** The cause without the mark. */
+        public String why() {
+            return isUndone() ? cause.substring(UNDONE.length()) : cause;
+        }
+    }
 
     /** Why a message was refused. Sent by ordinal: add new values only at the end. */
     enum Reason {

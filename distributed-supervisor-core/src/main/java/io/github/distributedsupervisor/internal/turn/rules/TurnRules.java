@@ -17,7 +17,8 @@ package io.github.distributedsupervisor.internal.turn.rules;
  * <p><b>A caller</b> gets <em>the outcome</em> of the method, which is its result or its exception. <em>The crash</em>
  * is a {@code ChildInvocationException}, unless the method declares the exception.
  *
- * <p><b>Retried.</b> A once-call is retried until its timeout, and the later calls of the same node to that child wait
+ * <p><b>Retried.</b> A once-call is retried until its timeout, and ends as the column for callers says if no attempt may have taken effect. Meanwhile,
+ * the later calls of the same node to that child wait
  * behind it. A run keeps its {@code scheduledFor}, even if it has set its own reminder again. Its back-off doubles from
  * 100 ms to one minute, and other reminders pass it meanwhile. Messages have settings for their delays and attempts.
  * {@code RetryLaterException.after(delay, text)} replaces the back-off of runs and messages, and gives an HTTP client

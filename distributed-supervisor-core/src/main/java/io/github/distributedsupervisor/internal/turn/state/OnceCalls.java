@@ -114,7 +114,8 @@ public final class OnceCalls {
         try {
             return admit(delivery, call, methods.get(signature));
         } catch (ChildUnavailableException e) {
-            return new Answered(new Reply.Lost(FailureText.messageOf(e))); // an earlier attempt may have taken effect
+            // no refusal, because only the sender knows whether an earlier attempt may have taken effect
+            return new Answered(Reply.Lost.undone(FailureText.messageOf(e)));
         } catch (Throwable e) {
             parts.ending().reportIfFatal(e);
             return new Answered(

@@ -314,6 +314,9 @@ public final class CallHandling {
             if (unsendable != null) {
                 return unsendable;
             }
+            if (turn.outcome().retry() != Retry.NO && turn.outcome().caller() == Caller.RETRY_LATER) {
+                return Reply.Lost.undone(explain(turn));
+            }
             return switch (turn.outcome().retry() == Retry.NO ? turn.outcome().caller() : Caller.UNKNOWN) {
                 case OUTCOME -> failureOf(thrown, false, turn.refused());
                 case EXCEPTION -> failureOf(thrown, !ends.keepsItsClass(thrown), false);
@@ -488,13 +491,12 @@ public final class CallHandling {
 
         /** The sender repeats a call that takes effect once, and does so for a lost answer. */
         private Reply replyAfter(Throwable failure) {
-            if (FailureText.unwrapped(failure) instanceof NotCommittedException certain
-                    && delivery.envelope().kind() != Envelope.Kind.INVOKE_ONCE) {
-                return Reply.Failed.of(
-                        new RetryLaterException("the method of child '"
-                                + delivery.envelope().name() + "' has run, but its last change is not saved, because "
-                                + certain.getMessage()),
-                        false);
+            if (FailureText.unwrapped(failure) instanceof NotCommittedException certain) {
+                String why = "the method of child '" + delivery.envelope().name()
+                        + "' has run, but its last change is not saved, because " + certain.getMessage();
+                return delivery.envelope().kind() == Envelope.Kind.INVOKE_ONCE
+                        ? Reply.Lost.undone(why)
+                        : Reply.Failed.of(new RetryLaterException(why), false);
             }
             return new Reply.Lost(
                     "the backups or the store have not confirmed its change: " + FailureText.summaryOf(failure));

@@ -305,6 +305,26 @@ abstract class TransactionsContract {
     }
 
     @Test
+    void lastingStaleVersionOfACallWithAKeyIsNoUnknownOutcome() {
+        addArticle(id, 10);
+        Step.always(key, (services, context) -> {
+            services.bean(Articles.class).findById(id).orElseThrow().stock--;
+            shop.sql.update("update article set version = version + 1 where id = ?", id);
+        });
+        Account hurried = shop.supervisor()
+                .ref("account:" + id)
+                .timeout(Duration.ofSeconds(5))
+                .as(Account.class);
+
+        assertThatThrownBy(() -> hurried.deposit(key, 20))
+                .isInstanceOf(RetryLaterException.class)
+                .hasMessageContaining("OptimisticLocking");
+
+        shop.assertBooked(id, 100);
+        assertThat(stockOf(id)).isEqualTo(10);
+    }
+
+    @Test
     void deferredConstraintTakesAllBack() {
         Step.once(
                 key,
