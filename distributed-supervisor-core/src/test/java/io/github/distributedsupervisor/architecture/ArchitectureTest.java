@@ -210,7 +210,7 @@ class ArchitectureTest {
 
         assertThat(List.of(waits.size(), queues.size()))
                 .as("waits and queues; state the bound of a new one in WaitsAndQueues, then count it here")
-                .containsExactly(30, 52);
+                .containsExactly(31, 52);
     }
 
     private static DescribedPredicate<JavaCall<?>> makesQueue() {

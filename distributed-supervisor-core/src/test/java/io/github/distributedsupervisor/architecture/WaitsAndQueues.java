@@ -21,6 +21,7 @@ final class WaitsAndQueues {
             "DefaultSupervisor", // a start, a termination, a release: start-timeout; a record: call-timeout
             "ElasticExecutor", // the futures of Messenger, DefaultSupervisor and LinkedGroup
             "EventDispatcher", // listeners, on close: 1 s
+            "Farewells", // the other members to confirm a shutdown: 500 ms
             "LinkedGroup", // the first start of a linked child, or its stop by its parent: start-timeout
             "MapWrites", // a write into the map: 60 s
             "GuardedPlacement", // the application's placement strategy: 500 ms

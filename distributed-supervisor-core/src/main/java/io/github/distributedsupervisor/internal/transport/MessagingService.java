@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.transport;
 
+import com.hazelcast.internal.services.GracefulShutdownAwareService;
 import io.github.distributedsupervisor.exception.MessageTooLargeException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException;
 import io.github.distributedsupervisor.exception.UnfitHazelcastException.Reason;
@@ -18,14 +19,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Passes messages and requests to the supervisors on this Hazelcast member. There is one instance in each member. */
-final class MessagingService {
+final class MessagingService implements GracefulShutdownAwareService {
 
     static final String NAME = "io.github.distributedsupervisor";
 
     /** They outlive a supervisor, so that its last replies can still be fetched. */
     final Inboxes inboxes = new Inboxes(Time.SYSTEM, MessagingService::later);
 
+    final Farewells farewells;
+
     private final ConcurrentMap<String, Attached> supervisors = new ConcurrentHashMap<>();
+
+    /** Without a supervisor, this member may be in a cluster whose other members do not have this library. */
+    private volatile boolean wasUsed;
 
     /**
      * @param asked the requests without an answer yet
@@ -33,12 +39,25 @@ final class MessagingService {
     private record Attached(
             Receiver receiver, MessageCodec codec, SizeLimits limits, Set<CompletableFuture<NodeReply>> asked) {}
 
+    MessagingService(Farewells farewells) {
+        this.farewells = farewells;
+    }
+
+    @Override
+    public boolean onShutdown(long timeout, TimeUnit unit) {
+        if (wasUsed) {
+            farewells.say();
+        }
+        return true;
+    }
+
     private static void later(long millis, Runnable action) {
         CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(action);
     }
 
     void attach(String supervisor, Receiver receiver, MessageCodec codec, SizeLimits limits) {
+        wasUsed = true;
         if (supervisors.putIfAbsent(supervisor, new Attached(receiver, codec, limits, ConcurrentHashMap.newKeySet()))
                 != null) {
             throw new UnfitHazelcastException(

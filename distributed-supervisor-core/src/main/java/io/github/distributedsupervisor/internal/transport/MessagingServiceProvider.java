@@ -22,7 +22,7 @@ public final class MessagingServiceProvider implements ServiceDescriptorProvider
 
     @Override
     public Object getService(NodeEngine nodeEngine) {
-        MessagingService service = new MessagingService();
+        MessagingService service = new MessagingService(Farewells.watch(nodeEngine));
         SplitSearch.start(nodeEngine, service::isOnActiveSide);
         LostMigrations.watch(nodeEngine);
         return service;

@@ -22,7 +22,10 @@ final class NodeRequestOperation extends SupervisorOperation {
 
     @Override
     void handOver(MessagingService service, String toSupervisor) {
-        if (request == null) {
+        if (toSupervisor.equals(Farewells.RECEIVER)) {
+            service.farewells.heardFrom(getCallerUuid());
+            respond(new WireNodeReply(NodeReply.NONE));
+        } else if (request == null) {
             respond(new WireNodeReply(
                     NodeReply.notUnderstood("it cannot read the request (" + unreadable + ") and ignored it")));
         } else {
