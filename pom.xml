@@ -390,6 +390,19 @@
         <excludedGroups/>
       </properties>
     </profile>
+    <!-- Without compiled tests, the analysis would refuse the dependencies of the tests as unused. -->
+    <profile>
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <mdep.analyze.skip>true</mdep.analyze.skip>
+      </properties>
+    </profile>
     <!--
       -Djob=NAME only tests what an earlier "verify -DskipTests -DskipITs" has built. The files that it writes carry
       the name, so that several jobs can run at once.

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.exception;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.Serial;
 
 /** A message was not sent, because the supervisor of this node is closed. */
@@ -14,6 +15,6 @@ public final class SupervisorClosedException extends IllegalStateException {
      * @param message what happened and what to do
      */
     public SupervisorClosedException(String message) {
-        super(message);
+        super(LogText.withReadableNames(message));
     }
 }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.exception;
 
+import io.github.distributedsupervisor.internal.support.LogText;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ public class SupervisorException extends RuntimeException {
      * @param message what happened and what to do
      */
     public SupervisorException(String message) {
-        super(message);
+        super(readable(message));
     }
 
     /**
@@ -28,6 +29,11 @@ public class SupervisorException extends RuntimeException {
      * @param cause the cause, or null
      */
     public SupervisorException(String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(readable(message), cause);
+    }
+
+    /** Shows each quoted id as it was written. An application may pass on the missing message of another exception. */
+    private static @Nullable String readable(@Nullable String message) {
+        return message == null ? null : LogText.withReadableNames(message);
     }
 }

@@ -97,17 +97,34 @@ record LocalTarget(
                                         name,
                                         declared,
                                         replyTo -> node.presence.deliver(registered, kind, message, all, replyTo));
-                if (!answer.isDone()) {
-                    CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-                            .execute(() -> answer.completeExceptionally(
-                                    new ChildCallTimeoutException("child '" + name + "' has not answered within "
-                                            + timeout + ". If it waits for a timer, call TestSupervisor.advance")));
+                if (answer.isDone()) {
+                    return answer;
                 }
-                return answer;
+                CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(() -> answer.completeExceptionally(
+                                new ChildCallTimeoutException("child '" + name + "' has not answered within " + timeout
+                                        + ". If it waits for a timer, call TestSupervisor.advance")));
+                return inContext(answer, all);
             });
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** The callbacks of a late answer have the context of its caller, as on a node. */
+    private CompletableFuture<@Nullable Object> inContext(
+            CompletableFuture<@Nullable Object> late, Map<String, String> context) {
+        CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
+        var unused = late.whenCompleteAsync(
+                (value, failure) -> node.contexts().completeIn(context, () -> {
+                    if (failure == null) {
+                        answer.complete(value);
+                    } else {
+                        answer.completeExceptionally(failure);
+                    }
+                }),
+                Runnable::run);
+        return answer;
     }
 
     private CompletableFuture<@Nullable Object> askChild(

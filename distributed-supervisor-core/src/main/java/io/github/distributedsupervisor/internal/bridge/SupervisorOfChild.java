@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.internal.bridge;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.DurableEvents;
 import io.github.distributedsupervisor.DurableMessages;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -113,7 +114,7 @@ public final class SupervisorOfChild {
     private static void requireTurn(String child, String action) {
         if (!CurrentChild.name().equals(child)) {
             throw new IllegalStateException(
-                    "child '" + child + "' cannot " + action
+                    "child '" + EntityName.readable(child) + "' cannot " + action
                             + " from outside its turn, on the thread "
                             + Thread.currentThread().getName()
                             + ", because the message would not commit with its state. A transactional child can pass the future to context.consume, and send from its handler");

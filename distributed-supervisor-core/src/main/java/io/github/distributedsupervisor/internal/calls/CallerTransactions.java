@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.calls;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.ThreadTransaction;
 import io.github.distributedsupervisor.internal.bridge.TransactionOfTest;
@@ -46,7 +47,8 @@ public record CallerTransactions(ThreadTransaction thread, ChildTypes types, Pre
             return;
         }
         boolean takesMessages = type == null || ChildClass.of(type).transactional();
-        throw new IllegalStateException("nothing was sent to the entity '" + child + "', because a rollback of "
+        throw new IllegalStateException("nothing was sent to the entity '" + EntityName.readable(child)
+                + "', because a rollback of "
                 + (transaction.isEmpty() ? "the current transaction" : "the transaction " + transaction)
                 + " could not take its change back. "
                 + (takesMessages ? "Send it a durable message with supervisor.messages(), or call" : "Call")

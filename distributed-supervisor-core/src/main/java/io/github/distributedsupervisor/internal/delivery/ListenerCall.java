@@ -181,12 +181,16 @@ record ListenerCall(
         try {
             observe(attempts);
             outcome = method.run(bean, value);
-            attempts.forEach(attempt -> attempt.ended(outcome.failure()));
+            if (outcome.failure() == null && !hasTakenEffect(outcome)) {
+                attempts.forEach(Attempt::endedInRollback);
+            } else {
+                attempts.forEach(attempt -> attempt.ended(outcome.failure()));
+            }
         } finally {
             methods.leave(running);
         }
         boolean committed = outcome.stage() == TransactionOutcome.Stage.COMMITTED;
-        if (committed || (outcome.transaction() == null && outcome.failure() == null)) {
+        if (hasTakenEffect(outcome)) {
             parts.type().handled().add(attempts.size());
             return committed ? Result.DELETED : Result.FINISHED;
         }
@@ -198,6 +202,11 @@ record ListenerCall(
             return Result.UNCHANGED;
         }
         return parts.host().outage() != null ? Result.UNCHANGED : failed(attempts, scout, method.failureOf(outcome));
+    }
+
+    private static boolean hasTakenEffect(TransactionOutcome outcome) {
+        return outcome.stage() == TransactionOutcome.Stage.COMMITTED
+                || (outcome.transaction() == null && outcome.failure() == null);
     }
 
     /** Each event has its own observation, and the method runs in that of the first. */
@@ -217,11 +226,13 @@ record ListenerCall(
     private Result failed(List<Attempt> attempts, long scout, Attempt.Failure failure) {
         Throwable thrown = failure.thrown();
         try {
-            if (thrown != null && failure.end() == TurnRules.End.CRASH) {
-                parts.host().workFailed(parts.name(), parts.subject() + " has failed", thrown);
-            }
+            boolean crashed = failure.end() == TurnRules.End.CRASH;
             if (attempts.size() == 1) {
-                return Result.of(attempts.get(0).failed(failure, true));
+                Attempt only = attempts.get(0);
+                return Result.of(crashed ? only.failedUnexpectedly(failure) : only.failed(failure, true));
+            }
+            if (crashed && thrown != null) {
+                parts.reportUnsaved(thrown);
             }
             return failure.end() == TurnRules.End.RETRY_LATER && Attempt.retryTogether(attempts, scout, failure)
                     ? Result.BATCH_PUT_OFF

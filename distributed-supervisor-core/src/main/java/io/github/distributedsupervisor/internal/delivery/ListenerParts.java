@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.turn.hosting.ProcessOwner;
 import io.github.distributedsupervisor.internal.turn.hosting.ProcessServices;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one instance of a listener's child works with.
@@ -58,8 +59,13 @@ record ListenerParts(
     }
 
     @Override
-    public void report(StoredMessage event, MessageFailure failure) {
-        host.eventFailed(MessageContent.describeEvent(event, failure, services.codec(), listener()));
+    public void report(StoredMessage event, MessageFailure failure, @Nullable Throwable unexpected) {
+        host.eventFailed(MessageContent.describeEvent(event, failure, services.codec(), listener()), unexpected);
+    }
+
+    @Override
+    public void reportUnsaved(Throwable unexpected) {
+        host.workFailed(name, subject() + " has failed", unexpected);
     }
 
     Time time() {

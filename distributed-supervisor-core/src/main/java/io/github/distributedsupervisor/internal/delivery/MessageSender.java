@@ -331,9 +331,9 @@ public record MessageSender(
         long hash = key == null ? KeyRows.NONE : hashOf(key, receiver);
         String signature = ChildMethods.signatureOf(method);
         if (method.getReturnType() != void.class) {
-            throw new IllegalArgumentException(
-                    signature + " cannot be sent to child '" + receiver + "' as a durable message, because"
-                            + " it has a result, which nobody would get. Only void methods can");
+            throw new IllegalArgumentException(signature + " cannot be sent to child '" + EntityName.readable(receiver)
+                    + "' as a durable message, because"
+                    + " it has a result, which nobody would get. Only void methods can");
         }
         boolean isEvent = origin.containsKey(MessageContent.PUBLISHER);
         requireSender(receiver, isEvent);
@@ -387,7 +387,7 @@ public record MessageSender(
         String what = isEvent
                 ? "publish an event for " + describeListener(type)
                 : "send a durable message to child '" + receiver + "'";
-        throw new IllegalStateException("child '" + sender.name + "' cannot "
+        throw new IllegalStateException("child '" + EntityName.readable(sender.name) + "' cannot "
                 + (receiver.equals(MessageTable.NOBODY) ? "cancel an event or a message" : what)
                 + ", because that would not commit with its state. Annotate its class with @Durable(transactional = true),"
                 + " and send from a method or a run, not from onStart or onStop"

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.internal.delivery;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.exception.OtherTenantException;
 import io.github.distributedsupervisor.internal.bridge.MessageTable.NewMessage;
 import io.github.distributedsupervisor.internal.bridge.NameRules;
@@ -124,7 +125,7 @@ final class Publication {
         String receiver = rows.get(0).receiver();
         if (node.table().hasTransaction(receiver)) {
             throw new IllegalStateException(
-                    "nothing was sent to child '" + receiver
+                    "nothing was sent to child '" + EntityName.readable(receiver)
                             + "', because the transaction of the sender is not that of"
                             + " its child's turn, so a repeated turn would send again. Put @Transactional on the method of the child");
         }

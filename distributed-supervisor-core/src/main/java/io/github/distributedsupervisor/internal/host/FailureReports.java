@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Tells the log and the listeners of failed work whose child goes on. Any thread. */
@@ -36,14 +37,18 @@ public final class FailureReports {
     }
 
     public void failed(FailedMessage message) {
-        failed(message, "message " + message.id() + " to child '" + message.receiver() + "'");
+        failed(message, null);
     }
 
-    void eventFailed(FailedMessage event) {
-        failed(event, "event " + event.id() + " of the " + CurrentChild.describeListener(event.receiver()));
+    void failed(FailedMessage message, @Nullable Throwable unexpected) {
+        failed(message, "message " + message.id() + " to child '" + message.receiver() + "'", unexpected);
     }
 
-    private void failed(FailedMessage message, String subject) {
+    void eventFailed(FailedMessage event, @Nullable Throwable unexpected) {
+        failed(event, "event " + event.id() + " of the " + CurrentChild.describeListener(event.receiver()), unexpected);
+    }
+
+    private void failed(FailedMessage message, String subject, @Nullable Throwable unexpected) {
         String next = switch (message.status()) {
             case RETRYING -> "is going to be retried: ";
             case DEAD_LETTER -> "is a dead letter until an operator retries or discards it: ";
@@ -51,9 +56,14 @@ public final class FailureReports {
         };
         String cause = DETAILS.matcher(RetryRules.withoutCount(message.cause())).replaceAll("");
         warnings.warn(
-                List.of(MessageTable.typeOf(message.receiver()), message.method(), message.status(), cause),
+                List.of(
+                        MessageTable.typeOf(message.receiver()),
+                        message.method(),
+                        message.status(),
+                        cause,
+                        placeOf(unexpected)),
                 subject + ", for " + message.method() + ", " + next + message.cause(),
-                null);
+                unexpected);
         if (message.status() != FailedMessage.Status.RETRYING) {
             events.dispatch(listener -> listener.messageSetAside(message));
         }
@@ -61,9 +71,13 @@ public final class FailureReports {
 
     /** Logs one stack trace for each place that throws. Runs user code. */
     public void crashed(String receiver, String text, Throwable thrown) {
-        List<StackTraceElement> place =
-                Stream.of(thrown.getStackTrace()).limit(FRAMES_OF_PLACE).toList();
-        warnings.warn(List.of(MessageTable.typeOf(receiver), thrown.getClass(), place), text, thrown);
+        warnings.warn(List.of(MessageTable.typeOf(receiver), thrown.getClass(), placeOf(thrown)), text, thrown);
+    }
+
+    private static List<StackTraceElement> placeOf(@Nullable Throwable thrown) {
+        return thrown == null
+                ? List.of()
+                : Stream.of(thrown.getStackTrace()).limit(FRAMES_OF_PLACE).toList();
     }
 
     void failedToStartAgain(String child, String type, ChildFailure failure) {

@@ -208,13 +208,13 @@ public class ProcessEvents implements ProcessOwner {
     }
 
     @Override
-    public void eventFailed(FailedMessage event) {
-        life.failures.eventFailed(event);
+    public void eventFailed(FailedMessage event, @Nullable Throwable unexpected) {
+        life.failures.eventFailed(event, unexpected);
     }
 
     @Override
-    public void messageFailed(FailedMessage message) {
-        life.failures.failed(message);
+    public void messageFailed(FailedMessage message, @Nullable Throwable unexpected) {
+        life.failures.failed(message, unexpected);
     }
 
     @Override

@@ -56,6 +56,7 @@ public final class ReconcileLoop {
     private final Timer thread;
     private final OverdueClaims overdueClaims;
     private final PassReads reads;
+    private final BuildSwitches buildSwitches = new BuildSwitches();
     private final AtomicBoolean woken = new AtomicBoolean();
 
     private Layout layout = Layout.NONE;
@@ -226,6 +227,7 @@ public final class ReconcileLoop {
         if (sweeps) {
             checks.partitions(now.notOwned(), 0, WorkQueue.Urgency.ROUTINE);
             advanceCursor(view);
+            buildSwitches.see(view.builds(), Set.copyOf(view.readyNodes()));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.github.distributedsupervisor.internal.records;
 
+import java.util.Optional;
+import java.util.Set;
+
 /**
  * Reads and writes the {@link Group} of one supervisor. One thread calls it. Each method is a single statement that
  * commits by itself, so that a paused process holds no lock. It has a time limit, and does not wait for the
@@ -27,4 +30,13 @@ public interface GroupStore {
 
     /** Whether the table has the row of any child of this supervisor. */
     boolean hasChildren();
+
+    /**
+     * Says why this node cannot join the nodes at these addresses, as far as the database knows. Blocks.
+     *
+     * @return a clause that follows "because"; empty if nothing is known
+     */
+    default Optional<String> whyApartFrom(Set<String> addresses) {
+        return Optional.empty();
+    }
 }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.support;
 
 import io.github.distributedsupervisor.ChildContext;
+import io.github.distributedsupervisor.EntityName;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -75,19 +76,21 @@ public final class CurrentChild {
     public static void requireNoTransaction(String receiver, boolean waits) {
         CurrentChild current = CURRENT.get();
         if (current.transaction == InTransaction.OPEN) {
-            throw new IllegalStateException(describe(current.name) + " must not send anything to child '" + receiver
-                    + "' from its transaction, because a rollback could not take that back. Send a durable"
-                    + " message, with "
-                    + (current.listener
-                            ? "supervisor.messages()"
-                            : "context.supervisor().messages(). A job that calls a worker, or only reads, can instead"
-                                    + " have @OncePerCluster(transactional = false). A worker whose SQL need not commit"
-                                    + " with its state can have @Durable(separateSql = true)"));
+            throw new IllegalStateException(
+                    describe(current.name) + " must not send anything to child '" + EntityName.readable(receiver)
+                            + "' from its transaction, because a rollback could not take that back. Send a durable"
+                            + " message, with "
+                            + (current.listener
+                                    ? "supervisor.messages()"
+                                    : "context.supervisor().messages(). A job that calls a worker, or only reads, can instead"
+                                            + " have @OncePerCluster(transactional = false). A worker whose SQL need not commit"
+                                            + " with its state can have @Durable(separateSql = true)"));
         }
         if (current.transaction == InTransaction.ENDED && waits) {
-            throw new IllegalStateException(describe(current.name) + " must not wait for child '" + receiver
-                    + "' in a listener of its transaction, which still holds its connection. Send a durable message"
-                    + " instead, or make the call in a @DurableEventListener without @Transactional");
+            throw new IllegalStateException(
+                    describe(current.name) + " must not wait for child '" + EntityName.readable(receiver)
+                            + "' in a listener of its transaction, which still holds its connection. Send a durable message"
+                            + " instead, or make the call in a @DurableEventListener without @Transactional");
         }
     }
 
@@ -125,7 +128,7 @@ public final class CurrentChild {
 
     /** Names the child that this thread runs, in the words of the application. */
     public static String describe(String child) {
-        return isListener() ? describeListener(child) : "child '" + child + "'";
+        return isListener() ? describeListener(child) : "child '" + EntityName.readable(child) + "'";
     }
 
     public static String describeListener(String child) {

@@ -52,7 +52,8 @@ public final class LogText {
                 && withReadableNames(text).equals(text);
     }
 
-    private static String withReadableNames(String text) {
+    /** Makes only the quoted names {@linkplain EntityName#readable readable}, as for the message of an exception. */
+    public static String withReadableNames(String text) {
         return text.indexOf('~') < 0
                 ? text
                 : QUOTED_NAME

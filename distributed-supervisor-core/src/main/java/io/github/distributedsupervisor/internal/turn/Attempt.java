@@ -48,8 +48,15 @@ public final class Attempt implements Numbered {
         /** Writes a failure into the row. Returns false when that has not happened. */
         boolean save(StoredMessage message, MessageFailure failure);
 
-        /** Tells operators of a failure that is saved. */
-        void report(StoredMessage message, MessageFailure failure);
+        /**
+         * Tells operators of a failure that is saved.
+         *
+         * @param unexpected the exception whose stack trace belongs into the same warning; null for none
+         */
+        void report(StoredMessage message, MessageFailure failure, @Nullable Throwable unexpected);
+
+        /** Logs an unexpected exception of which the row has no note. */
+        void reportUnsaved(Throwable unexpected);
     }
 
     /** What the row says after a failure. */
@@ -70,6 +77,7 @@ public final class Attempt implements Numbered {
     private final long beganAt;
 
     private @Nullable MessageContent content;
+    private @Nullable Throwable unlogged;
     private Runnable leaveContext = () -> {};
     private MessageObserver.@Nullable Handling observer;
 
@@ -225,6 +233,19 @@ public final class Attempt implements Numbered {
         }
     }
 
+    /** Its method has returned, but has asked for a rollback, so the observer must not count a success. */
+    public void endedInRollback() {
+        ended(new RollbackOnlyException());
+    }
+
+    /** Its name is the tag {@code error} of the meters. */
+    private static final class RollbackOnlyException extends RuntimeException {
+
+        RollbackOnlyException() {
+            super(ASKED_FOR_ROLLBACK, null, false, false);
+        }
+    }
+
     /** The method cannot run here, but may after a deployment. This uses up no attempt. */
     public Row putOff(String cause) {
         return note(uncounted(rules().untried(cause)), true);
@@ -262,6 +283,18 @@ public final class Attempt implements Numbered {
     public Row failed(Failure failure, boolean reportsRetry) {
         MessageFailure next = RetryRules.counting(number(), next(failure, rules()));
         return note(next, reportsRetry || next.status() == FailedMessage.Status.DEAD_LETTER);
+    }
+
+    /** Like {@link #failed}, for an unexpected exception that is not in the log yet. One warning has it, and what follows. */
+    public Row failedUnexpectedly(Failure failure) {
+        unlogged = failure.thrown();
+        try {
+            return failed(failure, true);
+        } finally {
+            if (unlogged != null) {
+                receiver.reportUnsaved(unlogged);
+            }
+        }
     }
 
     /**
@@ -334,7 +367,8 @@ public final class Attempt implements Numbered {
             return Row.SET_ASIDE;
         }
         if (reports) {
-            receiver.report(message, failure);
+            receiver.report(message, failure, unlogged);
+            unlogged = null;
         }
         if (failure.status() == FailedMessage.Status.REFUSED) {
             return Row.SET_ASIDE;

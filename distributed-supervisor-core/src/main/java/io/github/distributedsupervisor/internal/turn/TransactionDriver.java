@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.support.CurrentChild;
@@ -119,7 +120,7 @@ public final class TransactionDriver implements Transactions.Scope, Transaction.
     public @Nullable Object around(Transactions.Code method) throws Throwable {
         if (transaction != null && !party.mayRepeat()) {
             throw new IllegalStateException(
-                    "advice has called a transactional method of child '" + name
+                    "advice has called a transactional method of child '" + EntityName.readable(name)
                             + "' a second time, which would find the changes of the first attempt. Remove that retry. Runs, messages,"
                             + " and calls with @Once or @RequestKey are retried after a conflict anyway",
                     inside);
@@ -165,8 +166,9 @@ public final class TransactionDriver implements Transactions.Scope, Transaction.
             return returned;
         }
         if (!later.toCompletableFuture().isDone()) {
-            throw new IllegalStateException("child '" + name + "' has returned an answer that is completed later,"
-                    + " but the transaction of its method ends now");
+            throw new IllegalStateException(
+                    "child '" + EntityName.readable(name) + "' has returned an answer that is completed later,"
+                            + " but the transaction of its method ends now");
         }
         try {
             return later.toCompletableFuture().getNow(null);

@@ -212,7 +212,8 @@ public final class TurnEnds {
 
     /** Reports a failure that is no crash. A conflict is left to the caller that hears of it. */
     void warnOf(Work work, EndOfTurn turn) {
-        if (turn.outcome().caller() == TurnRules.Caller.EXCEPTION) { // the caller's copy lacks the stack trace
+        // the caller's copy lacks the stack trace, and the attempt at a durable message logs it with what follows
+        if (turn.outcome().caller() == TurnRules.Caller.EXCEPTION && work.kind() != WorkKind.MESSAGE) {
             String next = work.kind().isStored() ? ", and is going to retry it" : "";
             parts.owner()
                     .workFailed(

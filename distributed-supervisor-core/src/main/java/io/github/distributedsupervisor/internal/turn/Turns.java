@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn;
 
 import io.github.distributedsupervisor.ChildContext.Checkpoint;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.bridge.Transactions.Boundary;
@@ -415,12 +416,13 @@ public final class Turns {
     public CompletableFuture<Checkpoint> checkpoint() {
         if (boundary != null || !sent.isEmpty() || (running != null && running.attempt() != null)) {
             throw new IllegalStateException(
-                    "child '" + child.name + "' must not call checkpoint() from a method that has"
+                    "child '" + EntityName.readable(child.name) + "' must not call checkpoint() from a method that has"
                             + " @Transactional or a durable message. Its turn commits as a whole when the method ends");
         }
         if (running != null && changeWhileReadOnly(running) != null) {
-            throw new IllegalStateException("the entity '" + child.name + "' must not save a change with checkpoint()"
-                    + " in a method that is @Transactional(readOnly = true)");
+            throw new IllegalStateException(
+                    "the entity '" + EntityName.readable(child.name) + "' must not save a change with checkpoint()"
+                            + " in a method that is @Transactional(readOnly = true)");
         }
         CompletableFuture<Checkpoint> commit = commits.commit(changes.collect(true));
         publications.releaseAfter(commit);

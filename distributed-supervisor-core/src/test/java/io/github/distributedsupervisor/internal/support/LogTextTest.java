@@ -2,6 +2,11 @@ package io.github.distributedsupervisor.internal.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.distributedsupervisor.EntityName;
+import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.exception.ChildNotFoundException;
+import io.github.distributedsupervisor.internal.bridge.LinkedNames;
+import io.github.distributedsupervisor.internal.calls.Messenger;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.ConnectException;
@@ -100,5 +105,19 @@ class LogTextTest {
         assertThat(LogText.of(text)).isEqualTo(text);
         assertThat(LogText.explain(new Exception("c\\nd", new Exception("c\nd"))))
                 .isEqualTo("java.lang.Exception: c\\nd");
+    }
+
+    @Test
+    void exceptionsShowIdsAsTheyWereWritten() {
+        String room = EntityName.of("room", "living room");
+        String linked = LinkedNames.of(room, "lamp");
+
+        assertThat(new ChildNotFoundException("there is no child '" + room + "'"))
+                .hasMessage("there is no child 'room:living room'");
+        assertThat(new ChildInvocationException(linked, "Broken", "no bulb", "", true))
+                .hasMessageStartingWith("child '@linked:room:living room/lamp' crashed");
+        assertThat(Messenger.cycleOf(List.of(room), room)).hasMessageNotContaining("~");
+        assertThat(new ChildNotFoundException("'" + EntityName.of("room", "a\nb") + "'"))
+                .hasMessage("'room:a~0Ab'");
     }
 }

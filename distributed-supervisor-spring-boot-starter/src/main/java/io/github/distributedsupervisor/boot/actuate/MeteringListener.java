@@ -9,6 +9,7 @@ import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.operations.ChildReport.RunReport;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,9 @@ final class MeteringListener implements SupervisorListener {
     public void childRan(ChildId id, String type, String schedule, RunReport run) {
         String outcome = run.failure() == null ? "done" : "failed";
         record(SupervisorMeter.CHILD_RUNS, Duration.between(run.firedAt(), run.endedAt()), type, outcome);
-        record(SupervisorMeter.CHILD_RUNS_DELAY, Duration.between(run.scheduledFor(), run.firedAt()), type);
+        if (run.scheduledFor().isAfter(Instant.EPOCH)) { // Instant.MIN means "at once", and is no delay of centuries
+            record(SupervisorMeter.CHILD_RUNS_DELAY, Duration.between(run.scheduledFor(), run.firedAt()), type);
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace
 import io.github.distributedsupervisor.boot.internal.jdbc.members.LockDirectory;
 import io.github.distributedsupervisor.boot.internal.jdbc.members.MemberTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.members.OldData;
+import io.github.distributedsupervisor.boot.internal.jdbc.members.OtherKinds;
 import io.github.distributedsupervisor.boot.internal.jdbc.messages.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.schema.StoreSchema;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -35,6 +36,8 @@ import io.github.distributedsupervisor.internal.cluster.database.Successors;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,9 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
 
     /** Null unless nodes on other machines may use the database. */
     private volatile @Nullable String sharedUrl;
+
+    /** Null unless the starter has created the member. */
+    private volatile @Nullable String hazelcastName;
 
     DatabaseMode(
             DataSource dataSource,
@@ -189,13 +195,27 @@ final class DatabaseMode implements CompatibleMembers, AutoCloseable {
                     rows -> new SpringTransactions(methods, rows, messages),
                     messages,
                     ServerThreads.of(environment),
-                    discovery::watchStillMembers);
+                    discovery::watchStillMembers,
+                    this::whyApartFrom);
         };
+    }
+
+    /** A standby goes on without the explanation if the table fails. */
+    private Optional<String> whyApartFrom(Set<String> addresses) {
+        String own = hazelcastName;
+        try {
+            return own == null
+                    ? Optional.empty()
+                    : OtherKinds.explain(own, members(own).nodesSeenWithin(MemberTable.RUNNING), addresses);
+        } catch (DataAccessException | StoreBusyException e) {
+            return Optional.empty();
+        }
     }
 
     /** Creates the member so that it finds the others through the database. */
     HazelcastInstance join(Config config, OwnMember member) {
         prepare();
+        hazelcastName = config.getClusterName();
         MemberAddress.complete(config, properties.cluster(), sharedUrl);
         try {
             requireSameSchema(config);

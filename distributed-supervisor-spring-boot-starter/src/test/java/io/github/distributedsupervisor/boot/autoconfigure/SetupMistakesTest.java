@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
@@ -39,6 +40,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
 import org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.autoconfigure.json.JsonTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -46,6 +48,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Scope;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.TestContextManager;
 
 /** The log explains mistakes in the setup and how to correct them, without a stack trace. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -94,6 +98,24 @@ class SetupMistakesTest {
                 "but distributed-supervisor.enabled is false",
                 "Remove the property",
                 "--distributed-supervisor.enabled=false");
+    }
+
+    /** Like {@code @WebMvcTest}, this slice has none of the library's auto-configuration. */
+    @JsonTest
+    @ContextConfiguration(classes = NeedsSupervisor.class)
+    static class Slice {}
+
+    static class NeedsSupervisor {
+        @Autowired
+        DistributedSupervisor supervisor;
+    }
+
+    @Test
+    void sliceWithoutTheKitIsExplained(CapturedOutput output) {
+        assertThatThrownBy(() ->
+                        new TestContextManager(Slice.class).getTestContext().getApplicationContext())
+                .isNotNull();
+        assertThat(output).contains("APPLICATION FAILED TO START", "Add @AutoConfigureTestSupervisor");
     }
 
     /** No bean needs the supervisor here. Without one, each node would run the methods with {@code @OncePerCluster}. */

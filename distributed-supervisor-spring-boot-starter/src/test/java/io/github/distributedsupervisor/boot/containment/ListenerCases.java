@@ -43,6 +43,23 @@ abstract class ListenerCases extends EntityCases {
     }
 
     @Test
+    void oneFailureOfAnEventOrAMessageIsOneWarningWithItsStackTrace(CapturedOutput log) throws Exception {
+        int before = log.length();
+
+        publish("plain", insertingAndFailingOnce(new ArithmeticException("of the event")));
+        messagesTo(id).transactional(insertingAndFailingOnce(new ArithmeticException("of the message")));
+        cluster.awaitMessages();
+
+        String logged = log.toString().substring(before);
+        assertThat(logged.lines().filter(line -> line.contains(" WARN ") && line.contains("ChildHost")))
+                .hasSize(2)
+                .allMatch(line -> line.contains("is going to be retried"));
+        assertThat(logged.lines())
+                .contains(
+                        "java.lang.ArithmeticException: of the event", "java.lang.ArithmeticException: of the message");
+    }
+
+    @Test
     void aListenerThatSupportsNoTransactionCallsAndPublishes() {
         publish("unsupported", step(() -> {
             insert();

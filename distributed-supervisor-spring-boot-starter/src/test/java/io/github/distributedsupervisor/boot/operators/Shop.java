@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.operators;
 import io.github.distributedsupervisor.EntityChild;
 import io.github.distributedsupervisor.SupervisedEntity;
 import io.micrometer.context.ThreadLocalAccessor;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
@@ -17,6 +18,8 @@ import org.springframework.transaction.annotation.Transactional;
 class Shop {
 
     static final ThreadLocal<Org> TENANT = new InheritableThreadLocal<>();
+
+    static final CompletableFuture<String> LATE = new CompletableFuture<>();
 
     record Org(String id) {}
 
@@ -42,6 +45,8 @@ class Shop {
 
         void fail();
 
+        CompletableFuture<String> later();
+
         /** The item, and the tenant for which the entity runs. */
         String describe();
 
@@ -65,6 +70,11 @@ class Shop {
         @Override
         public void fail() {
             throw new IllegalStateException("broken");
+        }
+
+        @Override
+        public CompletableFuture<String> later() {
+            return LATE;
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.test.SentMessage;
 import io.github.distributedsupervisor.test.TestSupervisor;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +56,19 @@ class TenantsInKitTest {
 
         assertThat(socket.getAsInt()).isOne();
         runAs("globex", () -> assertThat(socket.getAsInt()).isEqualTo(2));
+    }
+
+    @Test
+    void theCallbackOfALateAnswerRunsForTheTenantOfItsCaller() {
+        CompletableFuture<String> seen =
+                supervisor.entity(Cart.class, "42").later().thenApply(answer -> answer + " for " + Shop.TENANT.get());
+
+        runAs("globex", () -> {
+            Shop.LATE.complete("late");
+            test.advance(Duration.ZERO);
+        });
+
+        assertThat(seen).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("late for Org[id=acme]");
     }
 
     @Test

@@ -254,9 +254,18 @@ public final class CallerContexts {
      * another caller. Any other thread keeps its own, because it may be the caller's.
      */
     public void completeFor(Map<String, String> headers, Runnable completion) {
+        if (ThreadPools.isCallback()) {
+            completeIn(headers, completion);
+        } else {
+            completion.run();
+        }
+    }
+
+    /** Completes a future in this context, on any thread. */
+    public void completeIn(Map<String, String> headers, Runnable completion) {
         Runnable leave = () -> {};
         try {
-            leave = ThreadPools.isCallback() ? restore(headers) : leave;
+            leave = restore(headers);
         } catch (InvalidMessageException e) {
             LOG.debug("a future completes without the context of its caller", e);
         }

@@ -20,12 +20,19 @@ final class Roles {
     private static final Logger LOG = LogText.logger(Roles.class);
     private static final long REMINDER_MILLIS = 300_000;
 
+    private static final String CHECKS =
+            ". If they should be, check that these addresses (cluster.interface) reach each other, that all nodes reach the"
+                    + " database, and that they have the same Hazelcast version and certificates. If the database is a backup or a copy, and those"
+                    + " nodes do not use it, accept their loss (acceptLostNodes, also in the console)";
+
     private final GroupGuard guard;
     private final Time time;
     private volatile CompletableFuture<Boolean> settled = new CompletableFuture<>();
     private volatile @Nullable Reported reported;
     private volatile @Nullable Watched watched;
     private volatile @Nullable String databaseProblem;
+    private volatile boolean wasListed;
+    private volatile @Nullable String whyApart;
 
     private record Reported(NodeRole.Kind kind, Instant since, long loggedMillis) {}
 
@@ -77,6 +84,11 @@ final class Roles {
         }
     }
 
+    /** @param cause why this node cannot join the listed ones; null if that is not known */
+    void isApart(@Nullable String cause) {
+        whyApart = cause;
+    }
+
     /** Whether this node reads the list as a standby, and has not seen it stand still for this time. */
     boolean seesBeats(long withinMillis) {
         Watched watch = watched;
@@ -108,6 +120,7 @@ final class Roles {
     void report() {
         NodeRole role = now();
         if (role.kind() == NodeRole.Kind.ACTIVE || role.kind() == NodeRole.Kind.WAITING) {
+            wasListed = true;
             settled.complete(true);
         }
         Reported before = reported;
@@ -186,6 +199,9 @@ final class Roles {
                     "it is listed, and becomes active when it has read the stored records"
                             + (problem == null ? "" : ". That fails: " + problem));
         }
+        if (!self.takesChildren() && wasListed) {
+            return role(NodeRole.Kind.STANDBY, self, null, "has left the list of active nodes, because it stops");
+        }
         if (!self.takesChildren()) {
             return standby(self, null, "it takes no children, or has not started yet");
         }
@@ -212,10 +228,10 @@ final class Roles {
         long needed = watch == null || watch.term() != self.row().term()
                 ? self.row().toleranceMillis()
                 : watch.neededMillis();
-        String cause = "the database lists " + addresses(self.row().nodes()) + " as active, and none of them is in its"
-                + " cluster. If they should be, check that these addresses (cluster.interface) reach each other, that all"
-                + " nodes reach the database, and that they have the same Hazelcast version and certificates. If the database is a backup or a copy, and those nodes do not use it,"
-                + " accept their loss (acceptLostNodes, also in the console). It takes over when they stop, or ";
+        String known = whyApart;
+        String cause =
+                "the database lists " + addresses(self.row().nodes()) + " as active, and none of them is in its cluster"
+                        + (known != null ? ", because " + known : CHECKS) + ". It takes over when they stop, or ";
         if (needed == Group.FOREVER) {
             return standby(self, null, cause + "when an operator accepts their loss");
         }

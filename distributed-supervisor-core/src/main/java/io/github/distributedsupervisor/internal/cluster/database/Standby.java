@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.records.GroupStore;
 import io.github.distributedsupervisor.internal.transport.Standing;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Watches the list while it does not name this node, and takes it when it is abandoned. On the thread of the keeper.
@@ -21,6 +22,7 @@ final class Standby {
     private final GroupStore store;
     private final StandbyWatch watch = new StandbyWatch();
     private boolean taking;
+    private long explainedTerm = Group.NONE.term();
 
     /**
      * What a standby finds.
@@ -58,8 +60,20 @@ final class Standby {
 
     private Reading find() {
         Group row = store.read();
+        explainApartness(row);
         boolean oneIsDead = guard.setup.successors().cannotAgree(row.nodes());
         return new Reading(row, oneIsDead, !row.marked() && !store.hasChildren());
+    }
+
+    /** Asks once for each list. On the thread of the statements. */
+    private void explainApartness(Group row) {
+        if (row.term() != explainedTerm) {
+            Set<String> addresses =
+                    row.nodes().stream().map(Standing::addressOf).collect(Collectors.toSet());
+            guard.roles.isApart(
+                    addresses.isEmpty() ? null : store.whyApartFrom(addresses).orElse(null));
+            explainedTerm = row.term();
+        }
     }
 
     /** @param known the row that this node knew before the read. The database may have lost it */

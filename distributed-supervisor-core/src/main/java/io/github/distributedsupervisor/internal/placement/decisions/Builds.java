@@ -66,6 +66,11 @@ public record Builds(
         return selected;
     }
 
+    /** The build among these nodes that gets the work for which nobody asks; null without a node. */
+    public @Nullable String leadingAmong(Set<String> nodes) {
+        return nodes.isEmpty() ? null : leadOf(buildsOf(nodes));
+    }
+
     /** The nodes of the wanted build, of the leading one, and of all that have traffic. An idle build is left out. */
     public Set<String> inUse(Set<String> nodes, String wanted) {
         Set<String> leading = select(nodes, null);

@@ -78,10 +78,10 @@ public interface ProcessOwner {
     Reception receptionOf(String name, MessagePolicies policies);
 
     /** The row of a durable message has got this failure. */
-    default void messageFailed(FailedMessage message) {}
+    default void messageFailed(FailedMessage message, @Nullable Throwable unexpected) {}
 
     /** The row of a durable event has got this failure. Called on any thread. */
-    default void eventFailed(FailedMessage event) {}
+    default void eventFailed(FailedMessage event, @Nullable Throwable unexpected) {}
 
     /** An entity or a durable listener has thrown an unexpected exception, and goes on. Called on any thread. */
     default void workFailed(String name, String text, Throwable thrown) {}

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.turn.instance;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.internal.calls.content.CallerContexts;
@@ -66,7 +67,8 @@ public final class ChildObject {
         type = classOf(made);
         ChildClass found = maker.traitsOf(type);
         if (found.durable() && !found.transactional() && !(made instanceof Stateful)) {
-            throw new IllegalStateException("child '" + name + "' is @Durable, but has no state; implement Stateful");
+            throw new IllegalStateException(
+                    "child '" + EntityName.readable(name) + "' is @Durable, but has no state; implement Stateful");
         }
         traits = found;
     }

@@ -133,7 +133,8 @@ final class ProcessContext implements ChildContext, JobContext {
     public String messageId() {
         requireOwnThread("messageId");
         if (received == null) {
-            throw new IllegalStateException("child '" + name() + "' is not handling a durable message");
+            throw new IllegalStateException(
+                    "child '" + EntityName.readable(name()) + "' is not handling a durable message");
         }
         return received.key();
     }
@@ -152,8 +153,9 @@ final class ProcessContext implements ChildContext, JobContext {
         requireOwnThread(method);
         Numbered current = received != null ? received.attempt() : CurrentRun.attempt();
         if (current == null) {
-            throw new IllegalStateException("child '" + name() + "' has no attempt, because it is not handling a"
-                    + " durable message, a reminder or a scheduled run");
+            throw new IllegalStateException(
+                    "child '" + EntityName.readable(name()) + "' has no attempt, because it is not handling a"
+                            + " durable message, a reminder or a scheduled run");
         }
         return current;
     }
@@ -218,9 +220,10 @@ final class ProcessContext implements ChildContext, JobContext {
 
     private void requireShort(Duration time) {
         if (time.compareTo(LONG_TIMER) >= 0 && parts.child().traits().entity()) {
-            throw new IllegalArgumentException("entity '" + name() + "' cannot set a timer of " + time
-                    + ", because a timer is not saved: a deployment, a move or a rollback ends it. For "
-                    + LONG_TIMER.toSeconds() + " seconds or more, call remind instead of schedule");
+            throw new IllegalArgumentException(
+                    "entity '" + EntityName.readable(name()) + "' cannot set a timer of " + time
+                            + ", because a timer is not saved: a deployment, a move or a rollback ends it. For "
+                            + LONG_TIMER.toSeconds() + " seconds or more, call remind instead of schedule");
         }
     }
 
@@ -344,7 +347,7 @@ final class ProcessContext implements ChildContext, JobContext {
         requireOwnThread("watch");
         if (setInStart == null && parts.child().traits().entity()) {
             throw new IllegalStateException(
-                    "entity '" + name() + "' can begin a watch only in onStart, because a watch is"
+                    "entity '" + EntityName.readable(name()) + "' can begin a watch only in onStart, because a watch is"
                             + " not saved: a deployment, a move or a rollback ends it");
         }
         Consumption changes = consume(
@@ -360,12 +363,12 @@ final class ProcessContext implements ChildContext, JobContext {
         requireOwnThread("subscribe");
         if (setInStart == null && parts.child().traits().entity()) {
             throw new IllegalStateException(
-                    "entity '" + name() + "' can subscribe to a topic only in onStart, because a"
+                    "entity '" + EntityName.readable(name()) + "' can subscribe to a topic only in onStart, because a"
                             + " subscription is not saved: a deployment, a move or a rollback ends it");
         }
         if (!(topic instanceof NamedTopic<T> named)) {
-            throw new IllegalArgumentException(
-                    "child '" + name() + "' can only subscribe to a topic from supervisor.topic, but has got " + topic);
+            throw new IllegalArgumentException("child '" + EntityName.readable(name())
+                    + "' can only subscribe to a topic from supervisor.topic, but has got " + topic);
         }
         // it fails only when the supervisor is closed, which also ends this instance
         return consume(named.withGaps(), named.handlersOf(onMessage, onMissed), closed -> {}, () -> {});
@@ -376,18 +379,20 @@ final class ProcessContext implements ChildContext, JobContext {
         Objects.requireNonNull(onCrash, "onCrash");
         requireOwnThread("startLinked");
         if (setInStart == null && parts.child().traits().entity()) {
-            throw new IllegalStateException("entity '" + name() + "' can start a linked child only in onStart, because"
-                    + " that is not saved: a deployment, a move or a rollback ends it");
+            throw new IllegalStateException(
+                    "entity '" + EntityName.readable(name()) + "' can start a linked child only in onStart, because"
+                            + " that is not saved: a deployment, a move or a rollback ends it");
         }
         if (!(services.supervisor().get() instanceof LinkedChildren.Source source)) {
-            throw new IllegalStateException("child '" + name() + "' runs alone, so it cannot start a linked child."
-                    + " Test it with @AutoConfigureTestSupervisor");
+            throw new IllegalStateException(
+                    "child '" + EntityName.readable(name()) + "' runs alone, so it cannot start a linked child."
+                            + " Test it with @AutoConfigureTestSupervisor");
         }
         LinkedChildren linked = links.open(() -> source.linkedChildrenOf(new LinkedChildren.Parent(
                 name(), owner.tenant(), parts.child().contexts(), services, this::incarnation, this::crash)));
         if (linked == null) {
-            throw new IllegalStateException(
-                    "child '" + name() + "' cannot start a linked child while it is being stopped");
+            throw new IllegalStateException("child '" + EntityName.readable(name())
+                    + "' cannot start a linked child while it is being stopped");
         }
         return linked.start(spec, onCrash);
     }
@@ -402,11 +407,12 @@ final class ProcessContext implements ChildContext, JobContext {
     public Checkpoint checkpoint() {
         requireOwnThread("checkpoint");
         if (!(parts.child().get() instanceof Stateful)) {
-            throw new IllegalStateException("child '" + name() + "' has no state to save; implement Stateful");
+            throw new IllegalStateException(
+                    "child '" + EntityName.readable(name()) + "' has no state to save; implement Stateful");
         }
         if (stopping && parts.child().isDurable() && parts.ending().crashed()) {
             throw new IllegalStateException(
-                    "child '" + name() + "' must not call checkpoint() in onStop after a failure,"
+                    "child '" + EntityName.readable(name()) + "' must not call checkpoint() in onStop after a failure,"
                             + " because its changes are rolled back. Remove that call, since each change is saved anyway");
         }
         return waits.confirmed("the checkpoint", turns.checkpoint());
@@ -422,8 +428,8 @@ final class ProcessContext implements ChildContext, JobContext {
     private void change(String reminder, Map<String, @Nullable Long> time, @Nullable Recurrence recurrence) {
         boolean transactional = parts.child().isTransactional();
         if (transactional && stopping && parts.ending().crashed()) {
-            throw new IllegalStateException(
-                    "child '" + name() + "' must not change a reminder after its turn was rolled back");
+            throw new IllegalStateException("child '" + EntityName.readable(name())
+                    + "' must not change a reminder after its turn was rolled back");
         }
         boolean withTurn = (transactional || parts.child().isDurable()) && !stopping;
         Recurrence before = reminders.recurrenceOf(reminder);
@@ -441,9 +447,9 @@ final class ProcessContext implements ChildContext, JobContext {
 
     private void requireOwnThread(String method) {
         if (!parts.thread().isCurrent()) {
-            throw new IllegalStateException(
-                    "call " + method + " only from the child's own methods and timers; child '" + name()
-                            + "' was called by thread " + Thread.currentThread().getName());
+            throw new IllegalStateException("call " + method + " only from the child's own methods and timers; child '"
+                    + EntityName.readable(name()) + "' was called by thread "
+                    + Thread.currentThread().getName());
         }
     }
 

@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.internal.turn.state;
 
 import io.github.distributedsupervisor.Child;
 import io.github.distributedsupervisor.EntityChild;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.Stateful;
 import io.github.distributedsupervisor.StopReason;
 import io.github.distributedsupervisor.exception.ChildStateUnreadableException;
@@ -87,15 +88,16 @@ public final class InstanceState {
     /** Can be called on any thread. */
     private void checkAccess(boolean replaces) {
         if (!thread.isCurrent() && !child.maker.showsObjectToThisThread()) {
-            throw new IllegalStateException("child '" + name + "' must not call "
+            throw new IllegalStateException("child '" + EntityName.readable(name) + "' must not call "
                     + (replaces ? "setState" : "state()") + " on the thread '"
                     + Thread.currentThread().getName()
                     + "', because only its own methods are saved. Put the state into a local variable before a parallel"
                     + " stream or a future uses it. To change it later, call the child, or use context().consume");
         }
         if (replaces && stopping) {
-            throw new IllegalStateException("child '" + name + "' must not call setState in onStop, which runs after"
-                    + " the last save. Make that change in a method or a reminder");
+            throw new IllegalStateException(
+                    "child '" + EntityName.readable(name) + "' must not call setState in onStop, which runs after"
+                            + " the last save. Make that change in a method or a reminder");
         }
     }
 

@@ -205,7 +205,11 @@ public final class MessageTurn implements Work {
 
     @Override
     public void finished() {
-        attempt.ended(turn == null ? null : turn.failure());
+        if (turn != null && turn.failure() == null && !turn.savesAll()) {
+            attempt.endedInRollback();
+        } else {
+            attempt.ended(turn == null ? null : turn.failure());
+        }
         if (turn == null || turn.savesAll()) {
             reader.handled();
         } else {
@@ -218,7 +222,9 @@ public final class MessageTurn implements Work {
         boolean cheap = !withoutTransaction
                 && end != End.UNKNOWN_COMMIT
                 && !ended.obstacle().isCostly();
-        if (ended.outcome().retry() != TurnRules.Retry.BACK_OFF || end == End.RETRY_LATER) {
+        if (ended.outcome().caller() == TurnRules.Caller.EXCEPTION) {
+            reader.failed(attempt.failedUnexpectedly(Attempt.Failure.of(end, ended.failure(), "", cheap)));
+        } else if (ended.outcome().retry() != TurnRules.Retry.BACK_OFF || end == End.RETRY_LATER) {
             reader.failed(attempt.failed(Attempt.Failure.of(end, ended.failure(), "", cheap), true));
         } else if (!parts.ending().wasInterrupted() && parts.owner().outage() == null) {
             // the note delays the next attempt, and shows operators a message that never gets through

@@ -196,11 +196,20 @@ public final class OrderedReader implements Attempt.Receiver {
     }
 
     @Override
-    public void report(StoredMessage message, MessageFailure failure) {
+    public void report(StoredMessage message, MessageFailure failure, @Nullable Throwable unexpected) {
         Class<?> type = parts.child().classOf(parts.child().get());
         parts.owner()
-                .messageFailed(MessageContent.describe(
-                        message, failure, parts.services().codec(), type));
+                .messageFailed(
+                        MessageContent.describe(
+                                message, failure, parts.services().codec(), type),
+                        unexpected);
+    }
+
+    @Override
+    public void reportUnsaved(Throwable unexpected) {
+        parts.owner()
+                .workFailed(
+                        parts.name(), "entity '" + parts.name() + "' has rolled back a durable message", unexpected);
     }
 
     /** Whether the last read has found nothing that may create this child, although a hint may have done that. */

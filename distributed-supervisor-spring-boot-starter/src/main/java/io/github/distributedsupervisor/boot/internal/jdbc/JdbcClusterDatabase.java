@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param messages the table of durable messages
  * @param requestThreads those of the application's web server
  * @param stillMembers registers the listener of {@link #watchStillMembers}
+ * @param apartness answers {@link GroupStore#whyApartFrom}
  */
 public record JdbcClusterDatabase(
         Statements statements,
@@ -56,14 +57,15 @@ public record JdbcClusterDatabase(
         Function<RowInTransaction, Transactions> transactions,
         MessageTable messages,
         RequestThreads requestThreads,
-        Consumer<Consumer<Set<String>>> stillMembers)
+        Consumer<Consumer<Set<String>>> stillMembers,
+        Function<Set<String>, Optional<String>> apartness)
         implements ClusterDatabase {
 
     private static final int MOST_SECONDS = 10;
 
     @Override
     public GroupStore openGroup() {
-        return new JdbcGroupStore(statements, seconds(), tables, owner);
+        return new JdbcGroupStore(statements, seconds(), tables, owner).explaining(apartness);
     }
 
     @Override

@@ -12,6 +12,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /** The row of one supervisor in {@code supervisor_group}. */
 public final class JdbcGroupStore implements GroupStore {
@@ -24,6 +27,7 @@ public final class JdbcGroupStore implements GroupStore {
     private final Dialect dialect;
     private final Tables tables;
     private final Owner owner;
+    private Function<Set<String>, Optional<String>> apartness = addresses -> Optional.empty();
 
     public JdbcGroupStore(Statements statements, int seconds, Tables tables, Owner owner) {
         this(statements, statements.of(ConnectionPurpose.MEMBERSHIP, seconds), tables, owner);
@@ -35,6 +39,17 @@ public final class JdbcGroupStore implements GroupStore {
         this.dialect = statements.dialect();
         this.tables = tables;
         this.owner = owner;
+    }
+
+    /** Sets who answers {@link #whyApartFrom}, before this store is used. */
+    public JdbcGroupStore explaining(Function<Set<String>, Optional<String>> causes) {
+        apartness = causes;
+        return this;
+    }
+
+    @Override
+    public Optional<String> whyApartFrom(Set<String> addresses) {
+        return apartness.apply(addresses);
     }
 
     @Override

@@ -45,7 +45,7 @@ public final class MemberTable {
     private static final String SCHEMA = "/s";
 
     /** A node renews its row each second. */
-    private static final Duration RUNNING = Duration.ofSeconds(10);
+    public static final Duration RUNNING = Duration.ofSeconds(10);
 
     private final Statements.Runner runner;
     private final Statements.Runner frequent;

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.sql.SQLException;
@@ -57,9 +58,10 @@ final class LatestReads {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
-                throw new IllegalStateException("the transactional child '" + child + "' reads from a replica while it"
-                        + " starts, so it could miss its own last commits and overwrite them. Put @Transactional on its"
-                        + " onStart");
+                throw new IllegalStateException(
+                        "the transactional child '" + EntityName.readable(child) + "' reads from a replica while it"
+                                + " starts, so it could miss its own last commits and overwrite them. Put @Transactional on its"
+                                + " onStart");
             }
         });
     }

@@ -1,5 +1,6 @@
 package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.boot.internal.jdbc.messages.MessageInserts;
 import io.github.distributedsupervisor.internal.bridge.CommitOutcome;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
@@ -93,7 +94,7 @@ final class Sends implements TransactionSynchronization, PriorityOrdered {
     void insert(DataSource dataSource, MessageInserts inserts, MessageTable.NewMessage message, Runnable hint) {
         Object connection = TransactionSynchronizationManager.getResource(dataSource);
         if (IN_BULK.get().stream().anyMatch(outer -> !outer.equals(this) && outer.waitsFor(connection))) {
-            throw new IllegalStateException("nothing was sent to child '" + message.receiver()
+            throw new IllegalStateException("nothing was sent to child '" + EntityName.readable(message.receiver())
                     + "', because a message from inside the transaction of another database would overtake those that"
                     + " wait for the end of inBulk. Send it outside inBulk, or outside that transaction");
         }

@@ -1,4 +1,4 @@
-package io.github.distributedsupervisor.boot.internal.setup.diagnostics;
+package io.github.distributedsupervisor.boot.autoconfigure;
 
 import io.github.distributedsupervisor.DistributedSupervisor;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +34,13 @@ final class NoSupervisorFailureAnalyzer extends AbstractInjectionFailureAnalyzer
                     who + ENABLED + " is false.",
                     "Remove the property. If the application must also work without a supervisor, inject"
                             + " ObjectProvider<DistributedSupervisor>.",
+                    cause);
+        }
+        if (environment != null && TestContexts.isTest(environment)) {
+            return new FailureAnalysis(
+                    who + "the context of this test has none. A slice such as @WebMvcTest leaves it out.",
+                    "Add @AutoConfigureTestSupervisor from distributed-supervisor-test to the test, which runs the"
+                            + " children without a cluster. Or declare a @MockitoBean of the type DistributedSupervisor.",
                     cause);
         }
         return null;
