@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.exception.ChildInvocationException;
+import io.github.distributedsupervisor.operations.HistoryEvent;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -16,13 +18,16 @@ import org.junit.jupiter.api.Test;
 class StartReasonTest {
 
     private final List<String> told = new CopyOnWriteArrayList<>();
-    private final TestCluster cluster = new TestCluster(builder -> builder.sweepInterval(Duration.ofSeconds(1))
-            .listener(new SupervisorListener() {
-                @Override
-                public void childStarted(ChildId id, String type, StartReason reason) {
-                    told.add(id.name() + " " + reason);
-                }
-            }));
+    private final TestCluster cluster = new TestCluster(this::telling);
+
+    private DistributedSupervisorBuilder telling(DistributedSupervisorBuilder builder) {
+        return builder.sweepInterval(Duration.ofSeconds(1)).listener(new SupervisorListener() {
+            @Override
+            public void childStarted(ChildId id, String type, StartReason reason) {
+                told.add(id.name() + " " + reason);
+            }
+        });
+    }
 
     @AfterEach
     void stop() {
@@ -59,6 +64,33 @@ class StartReasonTest {
             awaitTold(name + " RESTART");
         }
         assertThat(told).noneMatch(each -> each.endsWith("HANDOFF"));
+    }
+
+    @Tag("slow")
+    @Test
+    void moveWhoseClaimTakesEffectLateIsStillAMove() {
+        TestDatabase database = new TestDatabase();
+        try (TestCluster two = TestCluster.of(2, builder -> telling(database.serve(builder)))) {
+            DistributedSupervisor supervisor = two.first();
+            supervisor.startChild(ChildSpec.of(CounterChild.class).name("slow"));
+            SupervisorNode from = supervisor.whereis("slow").orElseThrow().node();
+            SupervisorNode to = supervisor.nodes().stream()
+                    .filter(node -> !node.equals(from))
+                    .findFirst()
+                    .orElseThrow();
+
+            database.losesAnswers = true;
+            CompletableFuture<?> move =
+                    CompletableFuture.runAsync(() -> supervisor.operations().move("slow", to));
+            await().until(() -> database.lostAnswers.get() > 0);
+            database.losesAnswers = false;
+
+            await().until(() -> told.size() > 1 && move.isDone());
+            assertThat(told).containsExactly("slow FIRST", "slow HANDOFF");
+            await().untilAsserted(() -> assertThat(supervisor.operations().history("slow"))
+                    .extracting(HistoryEvent::kind)
+                    .containsExactly(HistoryEvent.Kind.MOVED, HistoryEvent.Kind.HANDED_OFF, HistoryEvent.Kind.STARTED));
+        }
     }
 
     @Tag("slow")

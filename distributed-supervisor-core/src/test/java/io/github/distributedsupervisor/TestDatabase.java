@@ -50,6 +50,11 @@ final class TestDatabase extends MemoryRows.Tables {
 
     volatile boolean failing;
 
+    /** While this is true, a node takes rows, but gets an error in place of the answer. */
+    volatile boolean losesAnswers;
+
+    final AtomicInteger lostAnswers = new AtomicInteger();
+
     /** A statement on the rows never returns if it is made while this is true. Those on the list fail, by their time limit. */
     volatile boolean hanging;
 
@@ -171,7 +176,12 @@ final class TestDatabase extends MemoryRows.Tables {
         @Override
         public List<Taken> take(List<Take> takes) {
             beforeWrite(takes.stream().map(Take::row));
-            return super.take(takes);
+            List<Taken> taken = super.take(takes);
+            if (losesAnswers) {
+                lostAnswers.incrementAndGet();
+                throw new IllegalStateException("connection reset");
+            }
+            return taken;
         }
 
         /** So a fault of one row meets no other. */

@@ -57,10 +57,22 @@ final class Timeline {
         return switch (event.kind()) {
             case RESTARTED -> with(event, event.kind(), null, sinceStop);
             case MOVED -> with(event, event.kind(), from, sinceStop);
-            case FAILED_OVER -> with(event, event.kind(), from, event.downtime());
+            case FAILED_OVER -> failover(before, event, from, sinceStop);
             case WOKEN -> with(event, event.kind(), from, null);
             default -> event;
         };
+    }
+
+    /** A node was not lost if it has started the child again itself, or has let it go in good order. */
+    private static HistoryEvent failover(
+            HistoryEvent before, HistoryEvent event, @Nullable String from, @Nullable Duration sinceStop) {
+        Kind stop = before.kind();
+        if ((stop == Kind.CUT_OFF || stop == Kind.REPLACED) && before.node().equals(event.node())) {
+            return with(event, Kind.RESTARTED, null, sinceStop);
+        }
+        return stop == Kind.HANDED_OFF || stop == Kind.FELL_ASLEEP
+                ? event
+                : with(event, event.kind(), from, event.downtime());
     }
 
     private static HistoryEvent with(

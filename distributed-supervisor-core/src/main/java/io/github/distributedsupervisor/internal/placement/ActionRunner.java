@@ -1,6 +1,5 @@
 package io.github.distributedsupervisor.internal.placement;
 
-import io.github.distributedsupervisor.StartReason;
 import io.github.distributedsupervisor.internal.cluster.NodeContext;
 import io.github.distributedsupervisor.internal.host.ChildHost;
 import io.github.distributedsupervisor.internal.host.RecordRepair;
@@ -8,7 +7,6 @@ import io.github.distributedsupervisor.internal.placement.decisions.Action;
 import io.github.distributedsupervisor.internal.placement.decisions.ClusterView;
 import io.github.distributedsupervisor.internal.placement.decisions.ReconcileInput;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
-import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -25,8 +23,6 @@ public record ActionRunner(
         PoisonRecords poisonRecords,
         Assignments assignments,
         Moves moves) {
-
-    private static final Consumer<NodeReply> NOBODY = reply -> {};
 
     private static final long RETRY_MILLIS = 100;
 
@@ -68,7 +64,7 @@ public record ActionRunner(
         if (action instanceof Action.StartAnew startAnew) {
             withWhole(startAnew.record(), control(), record -> {
                 if (host.find(record.name()) == null && !host.isFenced(record)) {
-                    claims.claim(record, StartReason.FAILOVER, NOBODY);
+                    claims.claimAgain(record);
                 }
             });
         } else if (action instanceof Action.StopObsolete obsolete) {

@@ -42,6 +42,7 @@ public final class Claims {
     private final Arrivals arrivals;
     private final Function<String, CompletableFuture<Boolean>> hasMessages;
     private final Set<String> open = ConcurrentHashMap.newKeySet();
+    private final UnstartedClaims unstarted = new UnstartedClaims();
 
     public Claims(
             NodeContext context,
@@ -182,6 +183,11 @@ public final class Claims {
         return record.phase() == Phase.PASSIVE && types.postponesExpiry(record.spec());
     }
 
+    /** Claims a child whose record names this node, although it does not run here. */
+    void claimAgain(ChildRecord record) {
+        claim(record, unstarted.reasonFor(record), reply -> {});
+    }
+
     /** Waits until this node has room for the child, writes this node into the record as the host, and starts the child. */
     void claim(ChildRecord record, StartReason reason, Consumer<NodeReply> replyTo) {
         WakingRoom room = host.stops().room;
@@ -258,6 +264,9 @@ public final class Claims {
             return;
         }
         Predicate<ChildRecord> overtaken = watchForOvertaking();
+        boolean ranHere = reason == StartReason.HANDOFF && host.hadLast(record) && !record.hostedBy(directory.self());
+        StartReason why = ranHere ? StartReason.RESTART : reason;
+        unstarted.note(record, why);
         open.add(record.name());
         Consumer<NodeReply> failed = reply -> {
             open.remove(record.name());
@@ -269,12 +278,14 @@ public final class Claims {
                 // hostedBy is false if a merge of a split cluster has changed the id of this node
                 if (outcome.applied() && mine.hostedBy(directory.self()) && !overtaken.test(mine)) {
                     unsaved.forget(record.name()); // the record contains the state now
-                    boolean ranHere = reason == StartReason.HANDOFF && host.hadLast(record);
                     host.begin(
                             mine,
-                            ranHere ? StartReason.RESTART : reason,
+                            why,
                             record.hostedBy(directory.self()),
                             telling(mine.name(), directory.self(), replyTo));
+                    if (host.find(mine.name()) != null) {
+                        unstarted.started(mine.name());
+                    }
                 } else {
                     releaseIfOfFormerId(outcome, mine);
                     replyTo.accept(NodeReply.RETRY);

@@ -48,6 +48,27 @@ class TimelineTest {
     }
 
     @Test
+    void nodeThatHasLetAChildGoIsNotBlamedForItsFailover() {
+        for (Kind stop : List.of(Kind.HANDED_OFF, Kind.FELL_ASLEEP)) {
+            HistoryEvent failover =
+                    new HistoryEvent(Instant.ofEpochMilli(9), Kind.FAILED_OVER, "a", 3, "n3", "n2", null, null, null);
+            assertThat(Timeline.of(List.of(event(1, stop, "a", 1, "n1"), failover)))
+                    .startsWith(failover);
+        }
+    }
+
+    @Test
+    void startOnTheNodeThatHasStoppedTheChildIsARestart() {
+        for (Kind stop : List.of(Kind.CUT_OFF, Kind.REPLACED)) {
+            HistoryEvent start = Timeline.of(
+                            List.of(event(1, stop, "a", 1, "n1"), event(9, Kind.FAILED_OVER, "a", 2, "n1")))
+                    .get(0);
+            assertThat(start.kind()).isEqualTo(Kind.RESTARTED);
+            assertThat(start.downtime()).isEqualTo(Duration.ofMillis(8));
+        }
+    }
+
+    @Test
     void startAfterQuarantineIsRelease() {
         assertThat(Timeline.of(List.of(
                         event(1, Kind.FELL_ASLEEP, "a", 1, "n1"),
