@@ -6,10 +6,12 @@ import { showTrading } from './trading.js';
 
 const SLOW_MILLIS = 30_000;
 const LOOK_MILLIS = 1_000;
+const FRESH_MILLIS = 2_000;
 const tiles = new Map();
 const element = (id) => document.getElementById(id);
 let lastWall = { node: '', nodes: [] };
 let awaitedNodes = 0;
+let heardAt = null;
 
 function show(wall) {
   if (!awaitedNodes && wall.nodes.length > lastWall.nodes.length) {
@@ -183,8 +185,20 @@ function connected() {
     enableButtons(true);
     notice('');
   }
-  element('link').dataset.state = 'live';
-  element('link').textContent = 'live';
+}
+
+/** A frozen node keeps its connection open, so only the age of its last message shows whether the page is live. */
+function showAge() {
+  const lost = document.body.classList.contains('lost');
+  const age = heardAt === null ? null : performance.now() - heardAt;
+  const old = age > FRESH_MILLIS;
+  const words = [lost && 'connection lost', old && `data is ${Math.floor(age / 1000)} s old`].filter(Boolean);
+  const text = words.join(', ') || (age === null ? 'connecting' : 'live');
+  document.body.classList.toggle('old', old);
+  element('link').dataset.state = lost || old ? 'lost' : age === null ? 'waiting' : 'live';
+  if (element('link').textContent !== text) {
+    element('link').textContent = text;
+  }
 }
 
 function disconnected() {
@@ -193,8 +207,7 @@ function disconnected() {
   }
   document.body.classList.add('lost');
   enableButtons(false);
-  element('link').dataset.state = 'lost';
-  element('link').textContent = 'connection lost';
+  showAge();
   awaitNoNode();
   const others = lastWall.nodes.filter((node) => !node.local && node.port > 0);
   const text = `${lastWall.node || 'The node'} does not answer; trying again.`;
@@ -211,7 +224,11 @@ function enableButtons(enabled) {
 function listen() {
   const events = new EventSource('events');
   events.addEventListener('open', connected);
-  events.addEventListener('message', (event) => show(JSON.parse(event.data)));
+  events.addEventListener('message', (event) => {
+    heardAt = performance.now();
+    showAge();
+    show(JSON.parse(event.data));
+  });
   events.addEventListener('error', () => {
     disconnected();
     if (events.readyState === EventSource.CLOSED) {
@@ -221,4 +238,5 @@ function listen() {
 }
 
 element('add-node').addEventListener('click', addNode);
+setInterval(showAge, 500);
 listen();

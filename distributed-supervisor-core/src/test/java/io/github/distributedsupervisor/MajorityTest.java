@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import io.github.distributedsupervisor.internal.bridge.Inventory;
 import io.github.distributedsupervisor.operations.NodeReport;
 import java.time.Duration;
 import java.util.List;
@@ -68,8 +69,12 @@ class MajorityTest {
         try (TestCluster cluster = new TestCluster(UnaryOperator.identity())) {
             cluster.add(firstOfThree(cluster));
 
+            Inventory inventory = (Inventory) cluster.first().operations();
+            assertThat(inventory.pulse().awaitsLostNodes()).isTrue();
+
             assertThat(cluster.first().operations().acceptLostNodes()).isEqualTo(2);
 
+            assertThat(inventory.pulse().awaitsLostNodes()).isFalse();
             cluster.startCounters(1);
             assertThat(cluster.first().localChildren()).hasSize(1);
         }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.shop;
 
 import io.github.distributedsupervisor.Child;
+import io.github.distributedsupervisor.Due;
 import io.github.distributedsupervisor.SupervisedChild;
 import io.github.distributedsupervisor.boot.DurableEventListener;
 import io.github.distributedsupervisor.boot.once.OncePerCluster;
@@ -49,5 +50,8 @@ public class BackOffice {
         public void onCast(Object message) {
             throw new IllegalStateException("the exchange has closed the connection");
         }
+
+        @Override
+        public void onSchedule(Due due) {}
     }
 }

@@ -21,6 +21,27 @@ public interface Inventory {
 
     Types types();
 
+    /**
+     * What this node knows about the others now.
+     *
+     * @param silent the ids of the nodes in its cluster that have not answered within a second
+     * @param missesActiveNode whether the database lists a node as active that is not in its cluster
+     * @param awaitsLostNodes whether it waits for missing nodes, and an operator can end that wait
+     */
+    record Pulse(List<String> silent, boolean missesActiveNode, boolean awaitsLostNodes) {}
+
+    /** Takes at most a second, also on a standby. */
+    Pulse pulse();
+
+    /** The sorted names of the permanent children that a node declares, and that do not exist. */
+    List<String> missingChildren();
+
+    /** Starts a child as a node declares it. Returns false if it exists, or no node declares it. */
+    boolean startDeclared(String name);
+
+    /** The sorted names of the children whose schedules are paused: up to 100 of each node, and none that sleeps in the database. */
+    List<String> pausedChildren();
+
     TenantRules tenants();
 
     /** Whether the entity with this stored name was saved without a tenant, or messages wait for one that has none. */

@@ -25,6 +25,16 @@ public interface AuthorityStatus {
         return false;
     }
 
+    /** Whether the database lists this node, and also a node that is not in its cluster. */
+    default boolean missesListedPeer() {
+        return false;
+    }
+
+    /** Whether this node waits for missing nodes that give no sign of life, and {@link #acceptLosses} would end that wait. */
+    default boolean awaitsLostNodes() {
+        return false;
+    }
+
     /** Declares that the missing nodes will not come back. Returns how many they were. */
     int acceptLosses();
 

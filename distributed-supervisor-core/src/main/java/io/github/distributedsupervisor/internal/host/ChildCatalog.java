@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The children that this node counts and lists for operators: those that run here, and those that this node coordinates
@@ -95,11 +96,20 @@ public final class ChildCatalog {
     }
 
     private static ChildIndex.Entry entry(ChildRecord record, ChildStatus status) {
-        return new ChildIndex.Entry(record.spec().type(), status, record.incarnation());
+        return new ChildIndex.Entry(
+                record.spec().type(),
+                status,
+                record.incarnation(),
+                record.spec().paused());
     }
 
     public ChildCounts counts() {
         return hosted.counts().plus(elsewhere.counts()).plus(sleeping.get().counts());
+    }
+
+    /** The first children whose schedules are paused. The table cannot tell which of its sleeping children these are. */
+    public List<String> paused(int limit) {
+        return Stream.concat(hosted.paused(), elsewhere.paused()).limit(limit).toList();
     }
 
     /** Leaves out the sleeping children of the table if the listing has a condition on the names. */

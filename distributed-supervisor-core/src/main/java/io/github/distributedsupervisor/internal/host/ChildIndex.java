@@ -7,11 +7,14 @@ import io.github.distributedsupervisor.operations.ChildCounts;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +25,10 @@ final class ChildIndex {
 
     private final ConcurrentNavigableMap<String, Entry> entries = new ConcurrentSkipListMap<>();
     private final ConcurrentMap<Kind, AtomicLong> counts = new ConcurrentHashMap<>();
+    private final Set<String> paused = new ConcurrentSkipListSet<>();
 
     /** The data of one child. */
-    record Entry(String type, ChildStatus status, long incarnation) {
+    record Entry(String type, ChildStatus status, long incarnation, boolean paused) {
         Kind kind() {
             return new Kind(type, status);
         }
@@ -34,6 +38,11 @@ final class ChildIndex {
 
     synchronized void note(String name, Entry entry) {
         Entry before = entries.put(name, entry);
+        if (entry.paused()) {
+            paused.add(name);
+        } else if (before != null && before.paused()) {
+            paused.remove(name);
+        }
         if (before == null || !before.kind().equals(entry.kind())) {
             count(entry, 1);
             if (before != null) {
@@ -45,6 +54,7 @@ final class ChildIndex {
     synchronized void forget(String name) {
         Entry before = entries.remove(name);
         if (before != null) {
+            paused.remove(name);
             count(before, -1);
         }
     }
@@ -55,6 +65,10 @@ final class ChildIndex {
 
     boolean has(String name) {
         return entries.containsKey(name);
+    }
+
+    Stream<String> paused() {
+        return paused.stream();
     }
 
     ChildCounts counts() {

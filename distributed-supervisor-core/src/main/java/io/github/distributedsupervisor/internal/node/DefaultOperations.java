@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.bridge.Redeclaration;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.bridge.TenantRules;
 import io.github.distributedsupervisor.internal.calls.TenantScope;
+import io.github.distributedsupervisor.internal.cluster.AuthorityStatus;
 import io.github.distributedsupervisor.internal.cluster.NodeCondition;
 import io.github.distributedsupervisor.internal.cluster.NodeNames;
 import io.github.distributedsupervisor.internal.delivery.DefaultMessages;
@@ -156,6 +157,27 @@ final class DefaultOperations
         Map<SupervisorNode, NodeReply> replies =
                 questions.gather(new Query.Count(), parts.directory().nodes(), unreachable);
         return TypeReplies.read(replies, unreachable.isEmpty());
+    }
+
+    @Override
+    public Inventory.Pulse pulse() {
+        AuthorityStatus status = parts.context().status();
+        return new Inventory.Pulse(questions.silentNodes(), status.missesListedPeer(), status.awaitsLostNodes());
+    }
+
+    @Override
+    public List<String> missingChildren() {
+        return new MissingChildren(parts).names();
+    }
+
+    @Override
+    public boolean startDeclared(String name) {
+        return new MissingChildren(parts).start(reads.resolve(name));
+    }
+
+    @Override
+    public List<String> pausedChildren() {
+        return questions.pausedChildren();
     }
 
     @Override

@@ -34,6 +34,7 @@ record NodeQuestions(DefaultSupervisor.Parts parts) {
 
     static final long ANSWER_MILLIS = 2_000;
     static final long LATE_MILLIS = 500;
+    private static final long PULSE_MILLIS = 1_000;
 
     SupervisorOverview overview() {
         parts.directory().requireAccess();
@@ -72,6 +73,25 @@ record NodeQuestions(DefaultSupervisor.Parts parts) {
                 .flatMap(reply -> ChildQueries.stuck(reply.getValue(), reply.getKey()).stream())
                 .sorted(Comparator.comparing(StuckChild::busyFor).reversed().thenComparing(StuckChild::name))
                 .toList();
+    }
+
+    List<String> pausedChildren() {
+        return gather(new Query.Count(), parts.directory().nodes(), new ArrayList<>()).values().stream()
+                .flatMap(reply -> ChildQueries.paused(reply).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The ids of the other nodes that do not answer the cheapest question in time. Any answer counts, also that of a node that joins. */
+    List<String> silentNodes() {
+        Map<String, CompletableFuture<NodeReply>> asked = new TreeMap<>();
+        parts.directory().nodes().stream()
+                .filter(node -> !node.local())
+                .forEach(node -> asked.put(node.id(), parts.coordinators().send(node.id(), new Query.Inspect(""))));
+        long deadline = Time.SYSTEM.millis() + PULSE_MILLIS;
+        asked.values().removeIf(answer -> await(answer, deadline) != null);
+        return List.copyOf(asked.keySet());
     }
 
     /** The numbers of the nodes that answer at once, by their ids. */

@@ -57,7 +57,11 @@ public final class ChildQueries {
     /** Precedes the name of a stuck child in an answer to COUNT.  */
     private static final String STUCK = "1000:";
 
+    /** The same for a child whose schedules are paused. */
+    private static final String PAUSED = "1004:";
+
     private static final int MAX_STUCK = 100;
+    private static final int MOST_PAUSED = 100;
     private static final int MOST_NAMED = 1_000;
     private static final long COMPARISON_BYTES = 32 << 20;
     private static final long ENTRY_BYTES = 100;
@@ -136,6 +140,7 @@ public final class ChildQueries {
             } else if (request instanceof Query.Count) {
                 Map<String, Long> numbers = encode(host.catalog().counts(), host.stuckChildren());
                 numbers.putAll(TypeReplies.of(types));
+                host.catalog().paused(MOST_PAUSED).forEach(name -> numbers.put(PAUSED + name, 1L));
                 return NodeReply.collected(numbers, load.next());
             } else if (request instanceof Query.SleepersChanged sleepers) {
                 context.lookup().sleeping().recountAfter(sleepers.changes());
@@ -272,6 +277,14 @@ public final class ChildQueries {
                         EntityName.readable(entry.getKey().substring(STUCK.length())),
                         node,
                         Duration.ofMillis(entry.getValue())))
+                .toList();
+    }
+
+    /** Reads the paused children in a node's answer to COUNT. */
+    public static List<String> paused(NodeReply reply) {
+        return reply.incarnations().keySet().stream()
+                .filter(key -> key.startsWith(PAUSED))
+                .map(key -> EntityName.readable(key.substring(PAUSED.length())))
                 .toList();
     }
 

@@ -257,6 +257,20 @@ class ToleranceRulesTest {
         assertThat(nodeOf(script, ENTITY)).isSameAs(successor);
         assertThat(nodeOf(script, WORKER)).isSameAs(host);
         assertThat(successor.authority().role().orElseThrow().reason()).contains("is active", "acceptLostNodes");
+        assertThat(successor.authority().awaitsLostNodes()).isTrue();
+    }
+
+    @Test
+    void aStandbyOffersNoLossWhileTheActiveNodeLives() {
+        RowScript script = new RowScript();
+        SimulatedNode host = hostOfEntityAndWorker(script);
+        SimulatedNode standby = addStandby(script);
+        script.run(3 * LEASE);
+
+        assertThat(standby.authority().role().orElseThrow().reason()).contains("is a standby");
+        assertThat(List.of(host, standby))
+                .noneMatch(node -> node.authority().awaitsLostNodes())
+                .noneMatch(node -> node.authority().missesListedPeer());
     }
 
     /** Some of the requests come after the short wait, and before the standby has asked whether it may remove children. */

@@ -33,6 +33,7 @@ final class ChildActions {
     BooleanSupplier find(String action, @Nullable String node, @Nullable String schedule, @Nullable String tenant) {
         return switch (action) {
             case "restart" -> () -> operations.restart(child);
+            case "start" -> () -> operations instanceof Inventory inventory && inventory.startDeclared(child);
             case "update" -> () -> operations.applyDeclaration(child);
             case "unpin" -> () -> operations.unpin(child);
             case "release" -> () -> supervisor.releaseFromQuarantine(child);
@@ -51,7 +52,7 @@ final class ChildActions {
             }
             default ->
                 throw new IllegalArgumentException(
-                        "'action' is to be restart, move, unpin, release, run-now, pause, resume, update, purge or assign-tenant");
+                        "'action' is to be start, restart, move, unpin, release, run-now, pause, resume, update, purge or assign-tenant");
         };
     }
 

@@ -36,7 +36,13 @@ import tools.jackson.databind.json.JsonMapper;
  * children are sent as parameters, because proxies and firewalls refuse some characters in a path.
  * {@link ConsoleOnServlets} and {@link ConsoleOnWebFlux} pass the requests to this class.
  */
-@RegisterReflectionForBinding({StateViews.State.class, WorkViews.Work.class, MessageViews.Inbox.class})
+@RegisterReflectionForBinding({
+    StateViews.State.class,
+    WorkViews.Work.class,
+    WorkViews.Halted.class,
+    Inventory.Pulse.class,
+    MessageViews.Inbox.class
+})
 final class Console implements InitializingBean, DisposableBean {
 
     static final String ADDRESS = "/supervisor";
@@ -183,6 +189,8 @@ final class Console implements InitializingBean, DisposableBean {
                                 20));
             case "topics" -> found(endpoint.about("topics", "counts", text(request, "supervisor")));
             case "work" -> ask(request, supervisor -> WorkViews.of(supervisor, trends));
+            case "halted" -> ask(request, WorkViews.Halted::of);
+            case "pulse" -> ask(request, Console::pulseOf);
             case "inbox" -> ask(request, supervisor -> MessageViews.inboxOf(supervisor, required(request, "name")));
             case "messages" ->
                 found(endpoint.about(
@@ -275,6 +283,12 @@ final class Console implements InitializingBean, DisposableBean {
         return supervisor != null
                 && supervisor.operations() instanceof Inventory inventory
                 && inventory.tenants().carrier() != null;
+    }
+
+    private static Inventory.Pulse pulseOf(DistributedSupervisor supervisor) {
+        return supervisor.operations() instanceof Inventory inventory
+                ? inventory.pulse()
+                : new Inventory.Pulse(List.of(), false, false);
     }
 
     private static boolean lacksOwner(DistributedSupervisor supervisor, WebRequest request) {

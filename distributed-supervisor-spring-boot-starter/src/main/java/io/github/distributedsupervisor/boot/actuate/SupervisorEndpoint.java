@@ -240,7 +240,9 @@ public final class SupervisorEndpoint {
      * @param topic {@code explain}: why a child runs on its node, and where it would run if a node were lost.
      *     {@code declarations}, with the subject {@code differences}: the children that differ from their declarations.
      *     {@code messages}, with the subject {@code backlog}: the durable messages that wait or have failed.
-     *     {@code children}, with the subject {@code stuck}: the children and listeners whose method has not returned.
+     *     {@code children}, with the subject {@code stuck}: the children and listeners whose method has not returned;
+     *     with {@code missing}: the names of the declared permanent children and jobs that do not exist;
+     *     with {@code paused}: the names of the children whose schedules and reminders are paused, except those that sleep in the database.
      *     {@code registrations}, with the beginning of their names or {@code all}: 100 registered objects and their nodes.
      *     {@code topics}, with the subject {@code counts}: the topics, subscribers and messages of each node.
      *     {@code history}: what happened to a child. {@code nodes}: where the children of a node would run if it were
@@ -281,7 +283,13 @@ public final class SupervisorEndpoint {
                 case "history" -> TypedNames.isName(subject) ? historyOf(found, subject) : null;
                 case "declarations" ->
                     subject.equals("differences") ? found.operations().differences() : null;
-                case "children" -> subject.equals("stuck") ? Stuck.allOf(found.operations()) : null;
+                case "children" ->
+                    switch (subject) {
+                        case "stuck" -> Stuck.allOf(found.operations());
+                        case "missing" -> WorkViews.missingOf(found);
+                        case "paused" -> WorkViews.pausedOf(found);
+                        default -> null;
+                    };
                 case "topics" -> subject.equals("counts") ? found.operations().topics() : null;
                 case "messages" ->
                     subject.equals("backlog")
@@ -311,10 +319,11 @@ public final class SupervisorEndpoint {
     }
 
     /**
-     * Restarts, moves, releases or purges a child, or controls its schedules.
+     * Starts, restarts, moves, releases or purges a child, or controls its schedules.
      *
      * @param child the name of the child
-     * @param action {@code update}, which applies the declaration or template of this node;
+     * @param action {@code start} for a declared child or a job that does not exist;
+     *     {@code update}, which applies the declaration or template of this node;
      *     {@code restart}; {@code move} to {@code node}; {@code unpin}, which lets the child run on any node
      *     again; {@code release} from quarantine; {@code run-now} for one schedule or reminder; {@code pause} and
      *     {@code resume} for all of them; {@code purge}, which erases the child with its receipts, messages and history;

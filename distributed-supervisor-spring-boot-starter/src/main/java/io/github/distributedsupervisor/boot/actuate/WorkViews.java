@@ -50,6 +50,22 @@ final class WorkViews {
             List<PlannedRun> schedules,
             List<ListenerTrends.Point> trend) {}
 
+    /** The children that do no work although none has failed, by their names. */
+    record Halted(List<String> missing, List<String> paused) {
+
+        static Halted of(DistributedSupervisor supervisor) {
+            return new Halted(missingOf(supervisor), pausedOf(supervisor));
+        }
+    }
+
+    static List<String> missingOf(DistributedSupervisor supervisor) {
+        return supervisor.operations() instanceof Inventory inventory ? inventory.missingChildren() : List.of();
+    }
+
+    static List<String> pausedOf(DistributedSupervisor supervisor) {
+        return supervisor.operations() instanceof Inventory inventory ? inventory.pausedChildren() : List.of();
+    }
+
     static Work of(DistributedSupervisor supervisor, ListenerTrends trends) {
         if (!(supervisor.operations() instanceof Inventory inventory)) {
             return new Work(Map.of(), List.of(), List.of()); // a mock in the tests of an application

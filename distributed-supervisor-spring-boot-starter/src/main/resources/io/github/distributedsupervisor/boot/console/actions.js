@@ -20,7 +20,6 @@ const OPPOSITES = { resume: 'pause', undrain: 'drain', release: 'restart' };
 export function actionButton(kind, action, target, about) {
   const { label, danger } = EFFECTS[kind][action];
   return known('about').value?.actions ? make('button', {
-    type: 'button',
     class: danger ? 'act danger' : 'act',
     'data-key': OPPOSITES[action] ?? action,
     'aria-label': about && `${label} ${about}`,

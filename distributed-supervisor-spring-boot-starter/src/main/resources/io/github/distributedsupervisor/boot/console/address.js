@@ -1,5 +1,8 @@
-const NAMES = ['supervisor', 'search', 'tenant', 'status', 'type', 'node', 'sort', 'after', 'child'];
+import { byId } from './dom.js';
+import { focus } from './focus.js';
+
 const FILTERS = ['search', 'tenant', 'status', 'type', 'node'];
+const NAMES = ['supervisor', ...FILTERS, 'sort', 'after', 'child'];
 
 /** All that the page shows is in its address, so that it can be sent to somebody. */
 export const state = {};
@@ -10,6 +13,7 @@ function fromAddress() {
   const query = new URLSearchParams(location.search);
   NAMES.forEach((name) => (state[name] = query.get(name) ?? ''));
   state.status = state.status.toUpperCase();
+  changed();
 }
 
 /** The address of this page with some changes; other filters begin on the first page. */
@@ -21,12 +25,14 @@ export function address(changes) {
   return `?${new URLSearchParams(NAMES.filter((name) => next[name]).map((name) => [name, next[name]]))}`;
 }
 
-export function go(changes, { replace = false, trail = history.state?.trail ?? [] } = {}) {
+export function go(changes, { replace = false, pages = trail() } = {}) {
   const target = address(changes);
-  const pages = new URLSearchParams(target).get('after') ? trail : [];
-  history[replace ? 'replaceState' : 'pushState']({ trail: pages }, '', target);
+  history[replace ? 'replaceState' : 'pushState']({ trail: new URLSearchParams(target).get('after') ? pages : [] }, '', target);
   fromAddress();
-  changed();
+  if (changes.type || changes.node || changes.status) {
+    byId('children').scrollIntoView();
+    focus(document.activeElement.closest('#filters *') ?? byId('children'));
+  }
 }
 
 /** Where the pages before this one begin, as far as they were seen. */
@@ -38,10 +44,7 @@ export const clearFilters = () => go(Object.fromEntries([...FILTERS, 'sort', 'af
 
 export function onChange(listener) {
   changed = listener;
-  addEventListener('popstate', () => {
-    fromAddress();
-    changed();
-  });
 }
 
+addEventListener('popstate', fromAddress);
 fromAddress();

@@ -1,7 +1,7 @@
 import { state } from './address.js';
 
 /** What went wrong, in words for people. It has a status only if the application has refused the request. */
-export class Problem extends Error {
+class Problem extends Error {
   constructor(text, status) {
     super(text);
     this.status = status;
@@ -12,7 +12,8 @@ const query = (parameters) =>
   new URLSearchParams(Object.entries({ supervisor: state.supervisor, ...parameters }).filter(([, value]) => value));
 
 async function request(path, parameters, options) {
-  const answer = await fetch(`data/${path}?${query(parameters)}`, { redirect: 'manual', ...options }).catch(() => {
+  const headers = { Accept: 'application/json', ...options.headers }; // or a login would return to this address
+  const answer = await fetch(`data/${path}?${query(parameters)}`, { redirect: 'manual', ...options, headers }).catch(() => {
     throw new Problem('No connection to the node');
   });
   const isJson = answer.headers.get('Content-Type')?.includes('json');
@@ -24,7 +25,7 @@ async function request(path, parameters, options) {
     throw new Problem(content.problem, answer.status);
   }
   if (answer.type === 'opaqueredirect' || answer.status === 401 || (answer.ok && !isJson)) {
-    throw new Problem('You are no longer logged in. Load the page again', 401);
+    throw new Problem('Your login has expired. Load the page again', 401);
   }
   if (answer.status === 403) {
     throw new Problem('Your role does not permit this', 403);

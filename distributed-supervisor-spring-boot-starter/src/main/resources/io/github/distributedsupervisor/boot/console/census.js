@@ -1,11 +1,11 @@
 // The nodes count their children at different moments, so a child on its way is counted twice or not at all.
 // The census keeps the numbers steady while the cluster changes, and remembers the nodes that have gone.
 
+import { sum } from './format.js';
+
 const SETTLING = 10_000;
 const READINGS = 3;
 const ASLEEP = ' asleep'; // no type has this name
-
-const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
 /** While the cluster changes, a number does not fall, and rises only when several readings agree. */
 function steady(before, counted, changing) {

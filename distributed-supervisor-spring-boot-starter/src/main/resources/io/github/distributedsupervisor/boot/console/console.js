@@ -1,6 +1,7 @@
 import { onChange, state } from './address.js';
 import { byId, make, show } from './dom.js';
 import { showDrawer, startDrawer, turnDrawer } from './drawer.js';
+import { keepingFocus } from './focus.js';
 import { showHeadline } from './headline.js';
 import { showJobs } from './jobs.js';
 import { follow, start } from './knowledge.js';
@@ -14,6 +15,18 @@ import { TYPED, showTable, startTable } from './table.js';
 import { showTypes } from './types.js';
 import { showWarnings } from './warnings.js';
 
+const SECTIONS = {
+  missing: 'Missing children',
+  stuck: 'Busy for a long time',
+  nodes: 'Nodes',
+  declarations: 'Children that differ from the application',
+  entities: 'Entities',
+  listeners: 'Listeners',
+  jobs: 'Jobs',
+  workers: 'Workers',
+  messages: 'Failed messages and events',
+  registrations: 'Registrations',
+};
 const PANELS = [showHeadline, showAbout, showWarnings, showNodes, showTypes, showListeners, showJobs, showMessages, showRegistrations, showTable, showDrawer];
 
 function showAbout({ about: { value }, cluster }) {
@@ -33,6 +46,8 @@ function followAddress() {
   turnDrawer();
 }
 
+byId('children').before(...Object.entries(SECTIONS).map(([id, title]) =>
+  make('section', { id, 'aria-labelledby': `${id}-title`, hidden: true }, make('h2', { id: `${id}-title` }, title), make('div', { class: 'body' }))));
 startTable();
 startDrawer();
 followAddress();
@@ -42,5 +57,5 @@ onChange(() => {
 });
 start(() => {
   const now = model();
-  PANELS.forEach((showPanel) => showPanel(now));
+  keepingFocus(() => PANELS.forEach((showPanel) => showPanel(now)));
 });

@@ -12,7 +12,7 @@ export function confirm(title, text, { go, danger, nodes, asksTenant } = {}) {
   show(byId('confirm-title'), title);
   show(byId('confirm-text'), text);
   show(byId('confirm-choice'), nodes && ['To', select('confirm-node', 'Node', nodes.map(({ id, name }) => [id, name]), nodes[0].id)],
-    asksTenant && ['Tenant', make('input', { id: 'confirm-tenant', required: true, autocomplete: 'off', spellcheck: 'false' })]);
+    asksTenant && ['Tenant', make('input', { id: 'confirm-tenant', required: true, autocomplete: 'off' })]);
   const tenant = byId('confirm-tenant');
   if (tenant) {
     tenant.value = ''; // it may have that of another entity

@@ -35,13 +35,7 @@ function set(element, name, value) {
  * Gives an element this content, and changes only what differs, so that the focus and a selection stay. Elements are
  * matched by their tag, class and `data-key`. One with `data-fixed` is never changed.
  */
-export function show(parent, ...content) {
-  const focused = document.activeElement;
-  patch(parent, nodesOf(content));
-  if (focused !== document.activeElement && focused?.isConnected) {
-    focused.focus({ preventScroll: true }); // it has changed its place
-  }
-}
+export const show = (parent, ...content) => patch(parent, nodesOf(content));
 
 function patch(parent, wanted) {
   const keyOf = (node) => `${node.nodeName} ${node.getAttribute?.('class')} ${node.dataset?.key}`;
@@ -66,7 +60,7 @@ function update(node, fresh) {
     const { value } = fresh;
     for (const name of new Set([...node.getAttributeNames(), ...fresh.getAttributeNames()])) {
       const wanted = fresh.getAttribute(name);
-      if (name !== 'open' && wanted !== node.getAttribute(name)) { // the user opens and closes details
+      if (!['open', 'tabindex'].includes(name) && wanted !== node.getAttribute(name)) { // the user and the focus change these
         wanted === null ? node.removeAttribute(name) : set(node, name, wanted);
       }
     }

@@ -8,7 +8,7 @@ import { backlogText, showFailed } from './messages.js';
 import { partsOf, tenantLabel } from './names.js';
 import { dated, icon, moment, statusLabel } from './parts.js';
 import { stateSection } from './state.js';
-import { CONDITIONS, conditionOf, kindOf } from './statuses.js';
+import { CONDITIONS, STANDBY, conditionOf, kindOf } from './statuses.js';
 import { showTimeline } from './timeline.js';
 
 const drawer = byId('drawer');
@@ -38,7 +38,7 @@ export function showDrawer(model) {
 function content(model) {
   const { value, problem } = model.child;
   if (model.cluster.value?.role?.kind === 'STANDBY') {
-    return make('p', {}, 'A standby does not know the children. Open this page on an active node.');
+    return make('p', {}, STANDBY);
   }
   const isOld = Boolean(problem || model.cluster.problem);
   const own = (source) => (isOld ? [] : [source]); // one note is enough
@@ -88,6 +88,6 @@ function showFailure({ at, type, message, stack, incarnation }, index) {
   };
   return make('details', { open: index === 0, 'data-key': `${at} ${incarnation}`, 'data-fixed': true },
     make('summary', {}, icon('ill'), make('strong', {}, type.split('.').at(-1)), message && `: ${message}`),
-    make('p', {}, moment(at), ` · incarnation ${incarnation}`, make('button', { type: 'button', onclick }, 'Copy')),
+    make('p', {}, moment(at), ` · incarnation ${incarnation}`, make('button', { onclick }, 'Copy')),
     make('pre', { tabindex: 0, role: 'region', 'aria-label': `Stack trace of incarnation ${incarnation}` }, text));
 }

@@ -3,8 +3,8 @@ import { children, number } from './format.js';
 const TERMINATIONS = {
   ENTITY: 'Its state and its reminders are deleted. The next call or message creates it again, with an empty state.',
   LISTENER: 'It stops, but its events are kept, and they start it again at once. To hold them back, pause it instead.',
-  JOB: 'It forgets its planned runs, and runs no more until a node that declares it starts. To hold it back for longer, pause it instead.',
-  WORKER: 'It ends for good, and its state is lost. Messages to this name fail until the application starts it again.',
+  JOB: 'It forgets its planned runs, and runs no more until you start it or a node that declares it starts. To hold it back, pause it instead.',
+  WORKER: 'It ends for good, and its state is lost. Messages to this name fail until it is started anew.',
   undefined: 'It ends, and its state is lost. If it is an entity, its next message creates it again, with an empty state.',
 };
 
@@ -18,6 +18,7 @@ const effect = (label, text, done, danger = false) =>
 /** What each action is called, what it will do, and what is said afterwards. A # stands for the name of its target. */
 export const EFFECTS = {
   child: {
+    start: effect('Start', 'It starts as it is declared, without its earlier state. A job that runs only once runs again.', '# has started.'),
     update: effect('Update', 'It gets the spec that this node declares, and keeps its state and reminders. It restarts if its type or arguments change.', '# is updated.'),
     restart: effect('Restart', 'It stops after its current message and starts again on the same node with its state. Messages that wait are kept.', '# restarts.'),
     move: effect('Move', 'It stops after its current message and continues on the other node with its state. It stays there until you let the cluster choose again.', '# moves.'),

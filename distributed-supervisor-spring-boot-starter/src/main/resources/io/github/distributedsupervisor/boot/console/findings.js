@@ -1,12 +1,13 @@
 // Derives the headline from the model. A finding has a tone, a symbol, a text and a reason. Only the lack of findings is green.
 
-import { all, children, clock, count, duration, number, sentence, some, span } from './format.js';
+import { all, children, clock, count, duration, number, sentence, some, span, sum } from './format.js';
+import { nameText } from './names.js';
 import { nodeNews } from './news.js';
-import { kindOf } from './statuses.js';
+import { CONDITIONS, kindOf } from './statuses.js';
 
 const BEHIND = 60_000;
 const LATELY = 10_000;
-const NEEDED = { work: ['listeners', 'jobs'], messages: ['durable messages'], stuck: ['busy methods'] };
+const NEEDED = { pulse: ['nodes'], work: ['listeners', 'jobs'], halted: ['declared children'], messages: ['durable messages'], stuck: ['busy methods'] };
 const ROLES = {
   WAITING: ['warn', 'busy', 'This node waits before it starts children'],
   CUT_OFF: ['bad', 'ill', 'This node has stopped its workers, jobs and listeners'],
@@ -16,7 +17,6 @@ const KINDS = { ENTITY: ['entity', 'entities'], LISTENER: ['listener', 'listener
 
 const finding = (tone, symbol, text, reason) => ({ tone, symbol, text, reason });
 const verb = (amount, one, many) => (amount === 1 ? one : many);
-const are = (amount, what) => `${children(amount)} ${verb(amount, 'is', 'are')} ${what}`;
 
 export function findings(model) {
   const { value, at, problem } = model.cluster;
@@ -28,7 +28,7 @@ export function findings(model) {
   if (!value?.census) {
     return [value ? ofRole(value.role) : asking];
   }
-  const found = [...ofNodes(model), ...ofKnowledge(model), ...ofMessages(model), ...ofJobs(model), ...ofChildren(model)].filter(Boolean);
+  const found = [ofNodes, ofOutage, ofKnowledge, ofMessages, ofJobs, ofChanges].flatMap((each) => each(model)).filter(Boolean);
   if (found.length > 0) {
     return [...found.filter(({ tone }) => tone === 'bad'), ...found.filter(({ tone }) => tone !== 'bad')];
   }
@@ -48,13 +48,13 @@ function where(nodes) {
 
 function ofKnowledge(model) {
   const missing = Object.keys(NEEDED).filter((name) => model[name].problem);
-  return [missing.length > 0 && finding('warn', 'unknown', `The state of ${all(missing.flatMap((name) => NEEDED[name]))} is not known`,
-    sentence(model[missing[0]].problem))];
+  return missing.length > 0 && finding('warn', 'unknown', `The state of ${all(missing.flatMap((name) => NEEDED[name]))} is not known`,
+    sentence(model[missing[0]].problem));
 }
 
 function ofNodes(model) {
   const summary = model.cluster.value;
-  const { role, lease, nodes, unreachable } = summary;
+  const { role, lease, unreachable } = summary;
   const loss = ofLoss(model);
   // a record that lay on a silent node is missed by the node that answers, which then lists itself
   const silent = unreachable.filter((name) => name !== summary.node?.name);
@@ -69,7 +69,7 @@ function ofNodes(model) {
     !loss && role?.kind === 'WAITING' && ofRole(role),
     !loss && role?.kind === 'ACTIVE' && role.remainingMillis > 0 && finding('warn', 'waits', 'This node still waits for lost nodes',
       `If they had workers, or jobs in a run, these start in ${span(role.remainingMillis)}.`),
-    !loss && role?.activeNodes.length > nodes.length && !summary.census.gone.some((node) => node.draining)
+    !loss && model.pulse.value?.missesActiveNode && !summary.census.gone.some((node) => node.draining)
       && finding('warn', 'unknown', 'An active node is missing', 'The database lists more active nodes than this node reaches.'),
     role?.databaseProblem && finding('warn', 'waits', 'This node does not reach the database', sentence(role.databaseProblem)),
   ];
@@ -100,7 +100,7 @@ function ofMessages(model) {
   const types = model.messages.value?.types ?? [];
   const noun = (list) => (list.every(({ type }) => kindOf(type, model) === 'LISTENER') ? ['event', 'events'] : ['message', 'messages']);
   const names = (list) => some(list.map(({ type }) => type));
-  const total = (list, field) => list.reduce((sum, each) => sum + each[field], 0);
+  const total = (list, field) => sum(list.map((each) => each[field]));
   const counted = (field, tone, symbol, one, many, reason) => {
     const list = types.filter((each) => each[field] > 0);
     const amount = total(list, field);
@@ -125,36 +125,48 @@ function ofMessages(model) {
 const ofStuck = (stuck) => stuck.length > 0 && finding('warn', 'waits', `${some(stuck.map(({ name }) => name))} may be stuck`,
   `A method has not returned for ${duration(stuck[0].busyMillis)}. See the log of ${stuck[0].node.name}.`);
 
-function ofJobs({ work: { value, read }, stuck }) {
+function ofJobs({ work: { value, read }, stuck, halted }) {
+  const paused = halted.value?.paused.filter((name) => !value?.jobs.some((job) => job.name === name)) ?? [];
   const failure = (job) => job.schedules.find(({ last }) => last?.failure)?.last.failure;
   const isLate = (job) => job.status === 'RUNNING' && !stuck.value?.some(({ name }) => name === job.name)
     && job.schedules.some(({ next }) => next && read - new Date(next) > BEHIND);
-  const those = (test, symbol, one, many, reason) => {
+  const which = (test, symbol, one, many, reason) => {
     const jobs = value?.jobs.filter(test) ?? [];
     return jobs.length > 0 && finding('warn', symbol,
       `The ${verb(jobs.length, 'job', 'jobs')} ${some(jobs.map(({ name }) => name))} ${verb(jobs.length, one, many)}`, reason(jobs[0]));
   };
   return [
-    those((job) => job.paused, 'paused', 'is paused', 'are paused', () => 'A paused job runs on no node until you resume it.'),
-    those((job) => !job.paused && failure(job), 'busy', 'has failed', 'have failed', (job) => `The last run of ${job.name} ended with ${failure(job)}`),
-    those((job) => !job.paused && !failure(job) && isLate(job), 'waits', 'is late', 'are late', () => 'A run has been due for over a minute.'),
-    those((job) => !job.status, 'ends', 'is stopped', 'are stopped', () => 'A job starts when a node that declares it starts.'),
+    which((job) => job.paused, 'paused', 'is paused', 'are paused', () => 'A paused job runs on no node until you resume it.'),
+    which((job) => !job.paused && failure(job), 'busy', 'has failed', 'have failed', (job) => `The last run of ${job.name} ended with ${failure(job)}`),
+    which((job) => !job.paused && !failure(job) && isLate(job), 'waits', 'is late', 'are late', () => 'A run has been due for over a minute.'),
+    paused.length > 0 && finding('warn', 'paused', `The schedules of ${some(paused.map(nameText))} are paused`, CONDITIONS.RUNS_PAUSED[3]),
   ];
 }
 
-function ofChildren(model) {
-  const summary = model.cluster.value;
-  const of = (status) => summary.statuses[status] ?? 0;
-  const explained = ofLoss(model) || summary.nodes.some((node) => node.children < 0);
-  const those = (amount, tone, symbol, what) => amount > 0 && finding(tone, symbol, are(amount, what), progress(summary));
+const those = (summary, status, tone, what, more = 0) => {
+  const amount = (summary.statuses[status] ?? 0) + more;
+  return amount > 0 && finding(tone, CONDITIONS[status][1], `${children(amount)} ${verb(amount, 'is', 'are')} ${what}`, progress(summary));
+};
+
+/** Children that do not run come before the troubles of those that do. */
+function ofOutage({ cluster: { value: summary }, halted }) {
+  const { statuses: { WAITING = 0, RESTARTING = 0, FAILING_OVER = 0 }, census: { running, total, asleep } } = summary;
+  const isOutage = WAITING + RESTARTING + FAILING_OVER > Math.max(1, running) || (running === 0 && total > 2 * asleep);
+  const missing = halted.value?.missing ?? [];
   return [
-    those(of('QUARANTINED'), 'bad', 'ill', 'quarantined'),
-    those(of('UNREADABLE'), 'bad', 'ill', 'unreadable'),
-    those(of('RESTARTING'), 'warn', 'busy', 'restarting'),
-    those(of('WAITING'), 'warn', 'waits', 'waiting for a node'),
-    those(of('MOVING') + (explained ? 0 : summary.census.uncounted), 'warn', 'busy', 'moving'),
-    those(of('STARTING'), 'warn', 'busy', 'starting'),
+    isOutage && finding('bad', 'ill', running ? 'Most children do not run' : 'No child runs', progress(summary)),
+    those(summary, 'QUARANTINED', 'bad', 'quarantined'),
+    those(summary, 'UNREADABLE', 'bad', 'unreadable'),
+    those(summary, 'RESTARTING', 'warn', 'restarting'),
+    those(summary, 'WAITING', 'warn', 'waiting for a node'),
+    missing.length > 0 && finding('warn', 'ends', `${some(missing)} ${verb(missing.length, 'is', 'are')} missing`, 'The application declares what is listed below, but it does not run.'),
   ];
+}
+
+function ofChanges(model) {
+  const summary = model.cluster.value;
+  const explained = ofLoss(model) || summary.nodes.some((node) => node.children < 0);
+  return [those(summary, 'MOVING', 'warn', 'moving', explained ? 0 : summary.census.uncounted), those(summary, 'STARTING', 'warn', 'starting')];
 }
 
 function allWell(model) {
@@ -163,7 +175,7 @@ function allWell(model) {
     return finding('quiet', 'well', 'Nothing runs yet', `Entities, listeners and jobs appear here when they start, on ${where(nodes)}`);
   }
   const amountOf = (kind) => (kind === 'LISTENER' ? model.work.value.listeners.length // an idle one has no child
-    : [...byType].filter(([type]) => (kindOf(type, model) ?? 'WORKER') === kind).reduce((sum, [, amount]) => sum + amount, 0));
+    : sum([...byType].map(([type, amount]) => ((kindOf(type, model) ?? 'WORKER') === kind ? amount : 0))));
   const kinds = Object.entries(KINDS).map(([kind, words]) => [amountOf(kind), ...words]).filter(([amount]) => amount > 0);
   const sleeping = asleep ? ` ${count(asleep, 'of them sleeps', 'of them sleep')} until a message comes.` : '';
   return finding('good', 'well', 'Everything runs', `${all(kinds.map((each) => count(...each)))} on ${where(nodes)}${sleeping}`);

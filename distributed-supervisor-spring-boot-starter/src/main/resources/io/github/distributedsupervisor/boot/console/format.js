@@ -9,6 +9,7 @@ export const count = (value, one, many) => `${number(value)} ${value === 1 ? one
 export const children = (value) => count(value, 'child', 'children');
 export const capital = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 export const sentence = (text) => `${capital(text)}${text.endsWith('.') ? '' : '.'}`;
+export const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 export const all = (texts) => LISTS.format(texts);
 
 export const some = (names) => all(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} others`] : names);

@@ -8,30 +8,22 @@ import { STATUSES } from './statuses.js';
 
 const ROLES = { ACTIVE: 'active', WAITING: 'waiting', CUT_OFF: 'cut off', STANDBY: 'a standby' };
 
-/** A shorter wait for a lost node is its lease, which no operator can cut short. */
-const LONG_WAIT = 10_000;
-
 export function showHeadline(model) {
   const { value: summary, problem, at } = model.cluster;
   const [first, ...others] = findings(model);
-  const fresh = !problem && summary;
+  const fresh = problem ? null : summary;
   document.title = `${first.text} · ${summary?.name ?? 'Supervisor'}`;
-  byId('link').dataset.state = problem ? 'lost' : summary ? 'live' : 'waiting';
+  byId('link').dataset.tone = problem ? 'bad' : summary ? 'good' : 'quiet';
   show(byId('link'), problem ? (summary ? `No news for ${span(Date.now() - at)}` : 'No data') : summary ? 'Live' : 'Connecting');
   byId('health').dataset.tone = first.tone;
   show(byId('health'), icon(first.symbol), make('div', {},
     make('p', { id: 'verdict', class: 'verdict', role: 'status' }, first.text),
     make('p', { id: 'reason' }, first.reason),
-    fresh && summary.role && make('p', { id: 'role', class: 'role' }, roleText(summary.role)),
-    fresh && awaitsLostNodes(summary) && actionButton('node', 'accept-losses', summary.node)));
+    fresh?.role && make('p', { id: 'role', class: 'role' }, roleText(summary.role)),
+    fresh?.node && !model.pulse.problem && model.pulse.value?.awaitsLostNodes && actionButton('node', 'accept-losses', summary.node)));
   show(byId('findings'), others.map(({ tone, symbol, text, reason }) =>
     make('li', { 'data-tone': tone }, icon(symbol), make('span', {}, make('strong', {}, `${text}.`), ' ', reason))));
   showStatuses(summary, problem);
-}
-
-function awaitsLostNodes({ role, lease, node }) {
-  const waits = role ? role.kind === 'STANDBY' || role.remainingMillis > (role.kind === 'ACTIVE' ? 0 : LONG_WAIT) : !lease.held;
-  return Boolean(node) && waits;
 }
 
 function roleText({ kind, since, address, activeNodes }) {
@@ -47,7 +39,7 @@ function showStatuses(summary, isOld) {
   show(byId('statuses'), seen.map((status) => {
     const [label, symbol, tone, meaning] = STATUSES[status];
     const pressed = state.status === status;
-    return make('button', { type: 'button', class: 'chip', 'data-key': status, 'data-tone': isOld ? 'quiet' : tone, title: meaning,
+    return make('button', { class: 'chip', 'data-key': status, 'data-tone': isOld ? 'quiet' : tone, title: meaning,
       'aria-pressed': String(pressed), onclick: () => go({ status: pressed ? '' : status }) },
     icon(isOld ? 'unknown' : symbol), isOld ? `Was ${label.toLowerCase()}` : label, make('strong', {}, number(statuses[status] ?? 0)));
   }));

@@ -19,11 +19,12 @@ let hurriesUntil = 0;
  * Adds a source.
  *
  * @param every the pause between two reads. It grows up to five times when the answers take long
+ * @param grace how late an answer may be
  * @param subject says what is to be read, or is false when nothing is
  * @param keeps whether the last answer still holds when the subject changes
  */
-export function source(name, { every, load, subject = () => true, keeps = false }) {
-  sources[name] = { every, load, subject, keeps, asked: false, value: null, at: 0, freshUntil: 0, problem: '' };
+export function source(name, { every, grace = GRACE, load, subject = () => true, keeps = false }) {
+  sources[name] = { every, grace, load, subject, keeps, asked: false, value: null, at: 0, freshUntil: 0, problem: '' };
 }
 
 async function poll(each) {
@@ -48,7 +49,7 @@ async function poll(each) {
   const usual = now < hurriesUntil ? each.every : Math.min(5 * each.every, Math.max(each.every, 10 * (now - begin)));
   const pause = outcome.problem ? Math.min(usual, Math.max(RETRY, 10 * (now - begin))) : usual;
   Object.assign(each, outcome.problem ? outcome
-    : { ...outcome, at: now, problem: '', freshUntil: now + pause + GRACE + Math.min(PATIENCE, 2 * (now - begin)) });
+    : { ...outcome, at: now, problem: '', freshUntil: now + pause + each.grace + Math.min(PATIENCE, 2 * (now - begin)) });
   clearTimeout(each.timer);
   each.timer = setTimeout(() => poll(each), pause);
   follow();

@@ -1,5 +1,5 @@
 import { make } from './dom.js';
-import { count } from './format.js';
+import { count, sum } from './format.js';
 import { MOST_HELD, backlogText, typeActions } from './messages.js';
 import { link, panel, statusLabel } from './parts.js';
 import { plot } from './plot.js';
@@ -30,7 +30,7 @@ function row(listener, model) {
 function heldKeys(name, messages) {
   const held = messages?.failed.filter(({ receiver, heldBack }) => receiver === name && heldBack > 0).map(({ heldBack }) => heldBack) ?? [];
   const more = messages?.next || listed.cursors.length > 0 || held.includes(MOST_HELD);
-  const behind = count(held.reduce((sum, each) => sum + each, 0), 'event waits', 'events wait');
+  const behind = count(sum(held), 'event waits', 'events wait');
   return held.length > 0 && make('p', { class: 'held' },
     link({ child: name }, `${more ? 'At least ' : ''}${count(held.length, 'key is', 'keys are')} held`), `, and ${behind} behind ${held.length === 1 ? 'it' : 'them'}.`);
 }

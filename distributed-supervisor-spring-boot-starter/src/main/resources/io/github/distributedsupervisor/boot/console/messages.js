@@ -19,12 +19,12 @@ export function showMessages(model) {
   const { types = [], failed = [], next } = model.messages.value ?? {};
   const { type, key, tenant, cursors } = listed;
   const field = (name, label) => make('input', {
-    id: `failed-${name}`, type: 'search', placeholder: label, 'aria-label': `${label} of the failed events`, autocomplete: 'off', spellcheck: 'false',
+    id: `failed-${name}`, type: 'search', placeholder: label, 'aria-label': `${label} of the failed events`, autocomplete: 'off',
     'data-key': `${name} of ${type}`, value: listed[name], onchange: (event) => listFailed({ [name]: event.target.value }),
   });
   const ofKey = { id: type, name: `The key ${key} of ${type}`, parameters: { key, tenant } };
   const turn = (id, label, disabled, to) =>
-    make('button', { id, type: 'button', 'aria-label': `${label} failed messages`, disabled, onclick: () => listFailed({ cursors: to }) }, label);
+    make('button', { id, 'aria-label': `${label} failed messages`, disabled, onclick: () => listFailed({ cursors: to }) }, label);
   panel('messages', model, [model.messages], (failed.length > 0 || type !== '' || cursors.length > 0) && [
     make('div', { class: 'bar' },
       select('failed-type', 'Type of the failed messages', [['', 'All types'], ...types.map((each) => [each.type, each.type])], type, (chosen) => listFailed({ type: chosen, key: '', tenant: '' })),

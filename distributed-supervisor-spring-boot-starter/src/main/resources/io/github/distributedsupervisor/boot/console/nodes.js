@@ -3,7 +3,7 @@ import { state } from './address.js';
 import { read } from './api.js';
 import { confirm, say } from './dialogs.js';
 import { make } from './dom.js';
-import { children, count, downtime } from './format.js';
+import { children, count, downtime, sentence } from './format.js';
 import { childLink } from './names.js';
 import { newsText, nodeNews } from './news.js';
 import { link, moment, owner, panel, swatch } from './parts.js';
@@ -43,14 +43,13 @@ function card(node, summary, streams, topics) {
       make('p', {}, detail.filter(Boolean).join(' · ')),
       make('span', { class: 'load', 'aria-hidden': 'true' }, make('span', { style: `width: ${(100 * Math.max(0, node.children)) / most}%` }))),
     role?.kind !== 'STANDBY' && make('div', { class: 'acts' },
-      make('button', { type: 'button', class: 'act', 'aria-label': `What if ${node.name} is lost`, onclick: () => whatIf(node, summary) }, 'What if …'),
+      make('button', { class: 'act', 'aria-label': `What if ${node.name} is lost`, onclick: () => whatIf(node, summary) }, 'What if …'),
       action && actionButton('node', action, node, node.name)));
 }
 
 async function whatIf(node, { nodes, children: { total } }) {
-  const forecast = await read('forecast', { name: node.id }).catch(() => null);
+  const forecast = await read('forecast', { name: node.id }).catch(({ message }) => say(sentence(message), true));
   if (!forecast) {
-    say(`${node.name} does not answer.`, true);
     return;
   }
   const moves = forecast.targets.filter((each) => each.children > 0).map((each) => `${children(each.children)} on ${each.node.name}`);
@@ -62,7 +61,7 @@ async function whatIf(node, { nodes, children: { total } }) {
 
 function showRestarted(restarted) {
   const nodes = [...new Set(restarted.map((each) => each.node))].sort();
-  return make('details', { open: restarted.length <= FEW }, make('summary', {}, 'Where they run now, and how long it took'),
+  return make('details', { open: restarted.length <= FEW }, make('summary', {}, 'Where they started, and how long it took'),
     nodes.map((node) => make('p', {}, make('strong', {}, swatch(node), node), restarted.filter((each) => each.node === node).map(({ child, downtimeMillis }) =>
       make('span', { 'data-key': child }, childLink(child), downtimeMillis ? ` ${downtime(downtimeMillis)}` : '')))));
 }

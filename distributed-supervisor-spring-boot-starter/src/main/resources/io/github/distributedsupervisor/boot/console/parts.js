@@ -2,10 +2,10 @@
 
 import { address, go } from './address.js';
 import { byId, make, show } from './dom.js';
-import { clock, sentence, span } from './format.js';
+import { clock, sentence, span, sum } from './format.js';
 import { CONDITIONS } from './statuses.js';
 
-export const icon = (name) => make('svg', { class: 'icon', 'aria-hidden': 'true' }, make('use', { href: `#${name}` }));
+export const icon = (name) => make('svg', { class: 'icon', viewBox: '0 0 16 16', 'aria-hidden': 'true' }, make('use', { href: `#${name}` }));
 
 export const moment = (at) => make('time', { datetime: at }, clock(at));
 
@@ -13,8 +13,7 @@ export const fact = (term, ...content) => make('div', { 'data-key': term }, make
 
 /** The same colour for the same node, as on other pages. Neighbouring names get different ones. */
 export function owner(node) {
-  const sum = [...node].reduce((total, character) => total + character.codePointAt(0), 0);
-  return `--owner: var(--node-${(sum + 5) % 8})`;
+  return `--owner: var(--node-${(sum([...node].map((each) => each.codePointAt(0))) + 5) % 8})`;
 }
 
 export const swatch = (node) => make('span', { class: 'swatch', 'aria-hidden': 'true', style: owner(node) });

@@ -57,6 +57,8 @@ const ofReceiver = () => state.child.includes(':') && Boolean(known('child').val
 const SOURCES = {
   about: { every: 10_000, load: plain('about') },
   cluster: { every: 1000, load: readCluster, subject: () => JSON.stringify(filters()), keeps: true },
+  pulse: { every: 500, grace: 1500, load: plain('pulse') },
+  halted: { every: 2000, load: plain('halted'), subject: isMember },
   work: { every: 2000, load: plain('work'), subject: isMember },
   messages: {
     every: 3000,
@@ -81,5 +83,13 @@ Object.entries(SOURCES).forEach(([name, each]) => source(name, each));
 export function model() {
   const about = known('about');
   const skew = about.value ? about.value.now - about.at : 0;
-  return Object.fromEntries(Object.keys(SOURCES).map((name) => [name, { ...known(name), read: known(name).at + skew }]));
+  const all = Object.fromEntries(Object.keys(SOURCES).map((name) => [name, { ...known(name), read: known(name).at + skew }]));
+  all.cluster.value &&= withSilence(all.cluster.value, all.pulse.value?.silent ?? []);
+  return all;
+}
+
+/** The summary waits for a frozen node for several seconds, and the pulse for only one. */
+function withSilence(summary, silent) {
+  const nodes = summary.nodes.map((node) => (silent.includes(node.id) ? { ...node, children: -1 } : node));
+  return { ...summary, nodes, unreachable: [...new Set([...summary.unreachable, ...nodes.filter(({ children }) => children < 0).map(({ name }) => name)])] };
 }

@@ -19,14 +19,16 @@ export const CONDITIONS = {
   BLOCKED: ['Blocked', 'ill', 'bad', 'A dead letter holds back its later messages until you retry or discard it.'],
   DEAD_LETTERS: ['Failing', 'ill', 'bad', 'It has dead letters, which wait until you retry or discard them.'],
   PAUSED: ['Paused', 'paused', 'warn', 'Its durable messages wait until you resume its type.'],
-  RUNS_PAUSED: ['Paused', 'paused', 'warn', 'Its schedules and reminders do not run until you resume them.'],
+  RUNS_PAUSED: ['Paused', 'paused', 'warn', 'Schedules and reminders do not run until you resume them.'],
   FAILING: ['Failing', 'busy', 'warn', 'A message has failed, and is going to be tried again.'],
   RUN_FAILED: ['Failing', 'busy', 'warn', 'Its last run has failed.'],
   STUCK: ['Busy', 'waits', 'warn', 'One of its methods has not returned for a long time.'],
   SCHEDULED: ['Scheduled', 'well', 'good', 'It runs at the times of its schedule.'],
   IDLE: ['Idle', 'sleeps', 'quiet', 'The next event starts it.'],
-  ABSENT: ['Stopped', 'ends', 'warn', 'It starts when a node that declares it starts.'],
+  ABSENT: ['Missing', 'ends', 'warn'],
 };
+
+export const STANDBY = 'A standby does not know the children. Open this page on an active node.';
 
 /** ENTITY, LISTENER, JOB or WORKER. Undefined for a type that no node has. */
 export function kindOf(type, { work }) {
@@ -55,7 +57,7 @@ export function conditionOf(child, model, failed = model.messages.value?.failed.
   const listens = kind === 'LISTENER';
   const found = Object.entries({
     PAUSED: backlog?.paused,
-    RUNS_PAUSED: paused,
+    RUNS_PAUSED: paused ?? model.halted.value?.paused.includes(child.name),
     DEAD_LETTERS: listens && backlog?.deadLetters,
     BLOCKED: !listens && has('DEAD_LETTER'),
     FAILING: listens ? backlog?.retrying : has('RETRYING'),

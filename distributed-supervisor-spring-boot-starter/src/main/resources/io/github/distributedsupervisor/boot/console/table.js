@@ -4,7 +4,7 @@ import { children, number, sentence } from './format.js';
 import { childLink } from './names.js';
 import { panel, select, statusLabel, swatch } from './parts.js';
 import { PAGE } from './sources.js';
-import { STATUSES, conditionOf, kindOf } from './statuses.js';
+import { STANDBY, STATUSES, conditionOf, kindOf } from './statuses.js';
 
 const COLUMNS = { name: 'Name', status: 'Status', type: 'Type', node: 'Node', restarts: 'Restarts' };
 const ARROWS = { ascending: ' ▲', descending: ' ▼', none: '' };
@@ -26,8 +26,9 @@ export function showTable(model) {
   byId('tenant').hidden = !model.about.value?.tenants;
   show(byId('filters'),
     select('type', 'Type', [['', 'All types'], ...types], state.type, (type) => go({ type })),
+    select('status', 'Status', [['', 'All statuses'], ...Object.entries(STATUSES).map(([status, [label]]) => [status, label])], state.status, (status) => go({ status })),
     select('node', 'Node', [['', 'All nodes'], ...(summary?.nodes ?? []).map(({ name }) => [name, name])], state.node, (node) => go({ node })),
-    (isFiltered() || Boolean(summary?.refusal)) && make('button', { id: 'clear', type: 'button', onclick: clear }, 'Clear filters'));
+    (isFiltered() || Boolean(summary?.refusal)) && make('button', { id: 'clear', onclick: clear }, 'Clear filters'));
   panel('children', model, [], !summary ? [] : [
     make('table', { 'aria-labelledby': 'children-title' },
       make('thead', {}, make('tr', {}, Object.keys(COLUMNS).map((column) => heading(column, summary.sort)))),
@@ -48,7 +49,7 @@ function heading(column, sort) {
   const [first, second] = column === 'restarts' ? [`-${column}`, column] : [column, `-${column}`];
   const order = sort === column ? 'ascending' : sort === `-${column}` ? 'descending' : 'none';
   return make('th', { scope: 'col', 'data-column': column, 'aria-sort': order },
-    make('button', { type: 'button', onclick: () => go({ sort: (state.sort || 'name') === first ? second : first }) },
+    make('button', { onclick: () => go({ sort: (state.sort || 'name') === first ? second : first }) },
       COLUMNS[column], make('span', { 'aria-hidden': 'true' }, ARROWS[order])));
 }
 
@@ -68,7 +69,7 @@ function row(child, model) {
 
 function whyNone({ role, refusal, nodes }) {
   if (role?.kind === 'STANDBY') {
-    return 'A standby does not know the children. Open this page on an active node.';
+    return STANDBY;
   }
   if (!refusal) {
     return isFiltered() ? 'No child matches these filters.' : 'There are no children.';
@@ -82,10 +83,10 @@ function whyNone({ role, refusal, nodes }) {
 function pages({ total: counted, sort, after, census }) {
   const total = isFiltered() || !counted ? counted : census.total;
   const capped = (state.sort || 'name') !== sort ? ' In the order of their names, because more than 1,000 match.' : '';
-  const button = (id, label, disabled, onclick) => make('button', { id, type: 'button', disabled, onclick }, label);
+  const button = (id, label, disabled, onclick) => make('button', { id, disabled, onclick }, label);
   return make('div', { class: 'pages' },
     make('p', { id: 'matches', role: 'status' },
       total > 0 && `${children(total)}${isFiltered() ? ' found' : ''}, page ${trail().length + 1} of ${Math.ceil(total / PAGE)}.${capped}`),
-    button('previous', 'Previous', !state.after, () => go({ after: trail().at(-1) ?? '' }, { trail: trail().slice(0, -1) })),
-    button('next', 'Next', !after, () => go({ after }, { trail: [...trail(), state.after] })));
+    button('previous', 'Previous', !state.after, () => go({ after: trail().at(-1) ?? '' }, { pages: trail().slice(0, -1) })),
+    button('next', 'Next', !after, () => go({ after }, { pages: [...trail(), state.after] })));
 }

@@ -2,7 +2,7 @@ import { make } from './dom.js';
 import { downtime } from './format.js';
 import { moment } from './parts.js';
 
-/** Lists the events of a child, newest first. The history has at most one run a minute, so the last one comes from the child's record. */
+/** Lists the events of a child, newest first. The last run comes from its record. */
 export function showTimeline(events, child) {
   if (!events) {
     return null;
@@ -12,7 +12,9 @@ export function showTimeline(events, child) {
     .map(({ name, last }) => ({ kind: 'RAN', at: last.endedAt, schedule: name, failure: last.failure }));
   const told = [...runs, ...events.filter(({ kind }, i) => kind !== 'HANDED_OFF' || !['MOVED', 'RESTARTED'].includes(events[i - 1]?.kind))] // the start tells both
     .sort((one, other) => new Date(other.at) - new Date(one.at));
-  return told.length > 0 && [make('h3', {}, 'Timeline'), make('ol', { tabindex: 0, 'aria-label': 'Timeline' },
+  return told.length > 0 && [make('h3', {}, 'Timeline'),
+    told.some(({ kind }) => kind === 'RAN') && make('small', {}, 'Of each schedule, it keeps the last run, and one success and one failure a minute.'),
+    make('ol', { tabindex: 0, 'aria-label': 'Timeline' },
     told.map((each) => make('li', { 'data-key': `${each.at} ${each.kind}` }, moment(each.at), ' ', eventText(each, child))))];
 }
 

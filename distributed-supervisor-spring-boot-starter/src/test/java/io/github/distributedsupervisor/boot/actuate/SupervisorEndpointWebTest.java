@@ -11,9 +11,11 @@ import com.jayway.jsonpath.JsonPath;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.ChildStatus;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Schedule;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.boot.Clusters;
+import io.github.distributedsupervisor.internal.bridge.Redeclaration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
@@ -128,6 +131,58 @@ class SupervisorEndpointWebTest {
         } finally {
             supervisor.terminateChild(name); // a child that has this name already can still be ended
         }
+    }
+
+    /** The node that is asked does not declare the children itself. */
+    @Test
+    void declaredChildThatWasTerminatedIsMissingAndCanBeStarted() {
+        Redeclaration reader =
+                (Redeclaration) readOnly.getBean(DistributedSupervisor.class).operations();
+        ChildSpec once = ChildSpec.of("porter").name("errand").restart(Restart.TRANSIENT);
+        reader.redeclare(List.of(ChildSpec.of("porter").name("night-porter"), once), Set.of());
+        String start = "{\"action\":\"start\"}";
+        try {
+            assertThat(ask(unrestricted, "POST", "/night-porter", start).statusCode())
+                    .isEqualTo(200);
+            assertThat(get("/children/missing")).isEqualTo("[]");
+            assertThat(ask(unrestricted, "POST", "/night-porter", start).statusCode())
+                    .isEqualTo(409);
+
+            assertThat(ask(unrestricted, "DELETE", "/night-porter", "").statusCode())
+                    .isEqualTo(200);
+
+            assertThat(get("/children/missing")).isEqualTo("[\"night-porter\"]");
+            assertThat(ask(unrestricted, "GET", "/children/missing", "").body()).isEqualTo("[\"night-porter\"]");
+            assertThat(ask(readOnly, "POST", "/night-porter", start).statusCode())
+                    .isEqualTo(405);
+            assertThat(ask(unrestricted, "POST", "/stranger", start).statusCode())
+                    .isEqualTo(404);
+            assertThat(ask(unrestricted, "POST", "/night-porter", start).statusCode())
+                    .isEqualTo(200);
+            assertThat(supervisor.whereis("night-porter")).isPresent();
+            assertThat(get("/children/missing")).isEqualTo("[]");
+        } finally {
+            supervisor.terminateChild("night-porter");
+            reader.redeclare(List.of(), Set.of());
+        }
+    }
+
+    @Test
+    void listsTheChildrenWhoseSchedulesArePaused() {
+        supervisor.startChild(
+                ChildSpec.of("porter").name("watchman").schedule("round", Schedule.every(Duration.ofHours(1))));
+        try {
+            supervisor.operations().pauseSchedules("watchman");
+            await().untilAsserted(() -> assertThat(get("/children/paused")).isEqualTo("[\"watchman\"]"));
+
+            supervisor.operations().resumeSchedules("watchman");
+            await().untilAsserted(() -> assertThat(get("/children/paused")).isEqualTo("[]"));
+
+            supervisor.operations().pauseSchedules("watchman");
+        } finally {
+            supervisor.terminateChild("watchman");
+        }
+        await().untilAsserted(() -> assertThat(get("/children/paused")).isEqualTo("[]"));
     }
 
     private static HttpResponse<String> ask(

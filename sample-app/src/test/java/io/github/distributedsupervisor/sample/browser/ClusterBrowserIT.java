@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
 import io.github.distributedsupervisor.SupervisorNode;
+import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.operations.ChildQuery;
 import io.github.distributedsupervisor.shop.ShopApplication;
@@ -79,11 +80,15 @@ class ClusterBrowserIT {
 
     private Process startSecond(String name, String access) throws IOException {
         secondPort = Shops.freePort();
+        page.open("");
+        page.awaitHeadline("good", "Everything runs");
+        page.watch();
         Process process = SHOPS.asProcess(name, secondPort, access);
         second = process;
         await().atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> childrenOn(name) > 3);
+        assertThat(page.seen()).as("while a node joins").noneMatch(each -> each.contains("node is missing"));
         page.open("");
         page.awaitHeadline("good", "Everything runs");
         return process;
@@ -148,6 +153,7 @@ class ClusterBrowserIT {
             own.assertSound("killed-own-node");
         }
         browser.awaitText("#news", "shop-2 was lost");
+        assertThat(browser.text("#news summary")).startsWith("Where they started");
         page.awaitHeadline("good", "Everything runs");
         List<String> seen = page.seen();
         // its workers wait, but a job that is between two runs may have started again already
@@ -181,8 +187,11 @@ class ClusterBrowserIT {
         page.watch();
 
         freeze(process);
+        long frozenAt = System.nanoTime();
 
         browser.awaitText("header", "shop-3 does not answer");
+        TimeLimits.check("naming a frozen node", Duration.ofNanos(System.nanoTime() - frozenAt), Duration.ofSeconds(3));
+        assertThat(page.count("[data-key=accept-losses]")).isZero();
         page.photograph("silent-node");
         browser.awaitText("#health[data-tone=good]", "28 workers on 1 node");
         assertThat(childrenOn("shop-1")).isGreaterThanOrEqualTo(WORKERS);

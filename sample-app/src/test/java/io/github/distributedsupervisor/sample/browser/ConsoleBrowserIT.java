@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** The wall and the console work in a browser, also with a context path and a read-only console. */
 class ConsoleBrowserIT {
@@ -125,6 +128,39 @@ class ConsoleBrowserIT {
         browser.awaitText("#link", "Live");
         browser.awaitText("#verdict", "Everything runs");
         assertThat(browser.text("#nodes")).contains("writer", "reader");
+    }
+
+    /** The stream stays open but brings nothing, as that of a frozen node. */
+    @Test
+    void wallShowsTheAgeOfItsDataWhileItsNodeIsSilent() {
+        browser.open(address(writer, "/"));
+        browser.awaitText("#link", "live");
+        ScheduledExecutorService sender = (ScheduledExecutorService)
+                Objects.requireNonNull(ReflectionTestUtils.getField(writer.getBean("wallStream"), "sender"));
+        Semaphore thaw = new Semaphore(0);
+
+        sender.execute(thaw::acquireUninterruptibly);
+        try {
+            await().until(() -> browser.text("#link[data-state=lost]").matches("data is \\d+ s old"));
+        } finally {
+            thaw.release();
+        }
+
+        browser.awaitText("#link[data-state=live]", "live");
+    }
+
+    /** The requests of the page get no answers, as from a frozen node. */
+    @Test
+    void consoleLosesItsGreenBeforeItCallsItsDataOld() {
+        console(writer, "");
+        ConsolePage page = new ConsolePage(browser, "");
+        page.awaitHeadline("good", "Everything runs");
+        page.watch();
+
+        browser.run("window.fetch = () => new Promise(() => {})");
+
+        page.awaitHeadline("bad", "Old data");
+        assertThat(page.seen()).anyMatch(each -> each.startsWith("warn | The state of nodes"));
     }
 
     @Test

@@ -92,7 +92,7 @@ class OperatorBrowserIT {
         assertThat(browser.run("return document.title").asString()).startsWith("Old data, from ");
         assertThat(page.count("main section:not([hidden]) .old")).isEqualTo(page.count("main section:not([hidden])"));
         assertThat(page.count("button.act:disabled")).isPositive().isEqualTo(actions);
-        assertThat(browser.text("body")).doesNotContain("logged in", "Running");
+        assertThat(browser.text("body")).doesNotContain("login", "Running");
         page.assertSound("old-data");
 
         proxy.repair();
@@ -100,7 +100,7 @@ class OperatorBrowserIT {
         await().until(() -> page.count("button.act:disabled, .old") == 0);
 
         proxy.fail("login");
-        browser.awaitText("#reason", "You are no longer logged in");
+        browser.awaitText("#reason", "Your login has expired");
     }
 
     @Test
@@ -259,7 +259,7 @@ class OperatorBrowserIT {
     void terminateSaysWhatBecomesOfEachKind() {
         Cart cart = supervisor.entity("cart", "ann", Cart.class);
         cart.buy("tea", PAYMENT);
-        Map.of("EURUSD", "Messages to this name fail", "restock", "until a node that declares it starts")
+        Map.of("EURUSD", "Messages to this name fail", "restock", "until you start it")
                 .forEach((child, text) -> {
                     page.open("?child=" + child);
                     browser.awaitText("#jobs", "restock");

@@ -482,6 +482,26 @@ public class GroupGuard extends Authority {
         return !known.lists(setup.id()) && roles.seesBeats(2 * known.leaseMillis()) && !isWithActiveNode();
     }
 
+    @Override
+    public boolean missesListedPeer() {
+        return row.lists(setup.id()) && !missing().isEmpty();
+    }
+
+    @Override
+    public boolean awaitsLostNodes() {
+        Standing self = standing();
+        Group known = self.row();
+        if (roles.databaseFails()) {
+            return false;
+        }
+        return self.isListed()
+                ? longWaitMillis() > known.holdMillis()
+                : self.takesChildren()
+                        && !known.nodes().isEmpty()
+                        && missing().equals(known.nodes())
+                        && roles.seesSilence(known.leaseMillis());
+    }
+
     /** A listed node drops the missing ones by itself, and needs this only while it waits for the outage tolerance. */
     @Override
     public int acceptLosses() {

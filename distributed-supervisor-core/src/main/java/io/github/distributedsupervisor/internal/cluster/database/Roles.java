@@ -95,6 +95,12 @@ final class Roles {
         return watch != null && time.millis() - watch.stillSinceMillis() < withinMillis;
     }
 
+    /** Whether this node reads a list that it may join, and has seen it stand still for this time. */
+    boolean seesSilence(long forMillis) {
+        Watched watch = watched;
+        return watch != null && !watch.foreign() && !seesBeats(forMillis);
+    }
+
     /** @param failure null when the last statement has succeeded */
     void databaseAnswered(@Nullable Throwable failure) {
         String problem = failure == null ? null : LogText.explain(FailureText.unwrapped(failure));

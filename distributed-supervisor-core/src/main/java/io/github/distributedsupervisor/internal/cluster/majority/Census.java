@@ -121,6 +121,11 @@ final class Census {
         lastQuorum.moved();
     }
 
+    /** Whether nodes are counted that are not here. */
+    boolean missesNodes() {
+        return size() > present.size() || listed > present.size() + bystanders.size() || lastQuorum.missing() > 0;
+    }
+
     int acceptLosses() {
         int missing = size() - present.size();
         if (missing > 0) {

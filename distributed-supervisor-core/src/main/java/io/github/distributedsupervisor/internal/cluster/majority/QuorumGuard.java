@@ -260,6 +260,11 @@ public class QuorumGuard extends Authority {
     }
 
     @Override
+    public synchronized boolean awaitsLostNodes() {
+        return !holds() && census.missesNodes();
+    }
+
+    @Override
     public boolean lacksMajority() {
         return !holds();
     }
