@@ -20,6 +20,7 @@ import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.MDC;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
@@ -59,16 +60,20 @@ class TenantsInKitTest {
     }
 
     @Test
-    void theCallbackOfALateAnswerRunsForTheTenantOfItsCaller() {
-        CompletableFuture<String> seen =
-                supervisor.entity(Cart.class, "42").later().thenApply(answer -> answer + " for " + Shop.TENANT.get());
+    void theCallbackOfALateAnswerHasTheContextOfItsCaller() {
+        MDC.put("request", "7");
+        CompletableFuture<String> seen = supervisor
+                .entity(Cart.class, "42")
+                .later()
+                .thenApply(answer -> answer + " for " + Shop.TENANT.get() + " in request " + MDC.get("request"));
+        MDC.remove("request");
 
         runAs("globex", () -> {
             Shop.LATE.complete("late");
             test.advance(Duration.ZERO);
         });
 
-        assertThat(seen).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("late for Org[id=acme]");
+        assertThat(seen).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("late for Org[id=acme] in request 7");
     }
 
     @Test
