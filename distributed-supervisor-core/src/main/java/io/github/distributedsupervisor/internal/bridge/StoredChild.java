@@ -31,6 +31,10 @@ public record StoredChild(
         this(name, type, phase, removed, incarnation, revision, content, List.of());
     }
 
+    public StoredChild withReceipts(List<StoredReceipt> some) {
+        return new StoredChild(name, type, phase, removed, incarnation, revision, content, some);
+    }
+
     public StoredChild withoutReceipts() {
         return new StoredChild(name, type, phase, removed, incarnation, revision, content);
     }

@@ -1,6 +1,7 @@
 package io.github.distributedsupervisor.internal.bridge;
 
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction of one turn. It belongs to the thread that has begun it, and ends with a commit or a rollback. */
@@ -27,7 +28,10 @@ public interface Transaction {
     /** Decides by the rules of the method. The failure is what it has thrown, or null when it has returned. */
     boolean mustRollBack(@Nullable Throwable failure);
 
-    /** Replaces the child's row if that has exactly the revision before. Returns whether it has. */
+    /** Lets {@link #write} also demand that these keys have no receipts. A database that nobody can restore may ignore that. */
+    default void demandNew(List<StoredReceipt.Key> keys) {}
+
+    /** Replaces the child's row if that has exactly the revision before. Returns false if the transaction must roll back. */
     boolean write(StoredChild row);
 
     /**

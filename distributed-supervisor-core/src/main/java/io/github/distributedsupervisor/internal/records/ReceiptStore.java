@@ -13,12 +13,9 @@ public interface ReceiptStore extends ReceiptFinder {
     /**
      * The hashes of the next rows of a child, in an order of the database; the first ones for null. Blocks, and fails like {@link #find}.
      *
-     * @return empty if the store has no time for that now, or may be in the middle of a restore
+     * @return empty if the store has no time for that now
      */
     Optional<List<UUID>> keysOf(String child, @Nullable UUID after, int limit);
-
-    /** Grows when this node notices that the database has gone back. Rows may then appear that no host has written. */
-    long restores();
 
     /** Gives some rows of a child to another, or deletes them for null. Returns whether there was one. Blocks. */
     boolean move(String child, Predicate<StoredReceipt> which, @Nullable String other);

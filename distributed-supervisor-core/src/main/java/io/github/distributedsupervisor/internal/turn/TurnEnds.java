@@ -146,6 +146,30 @@ public final class TurnEnds {
         return failure != null && (rules.containsFailures() ? !rules.endsRun(failure) : rules.postponesRun(failure));
     }
 
+    /**
+     * Sends the query that a turn has left to its commit, if it ends without one. Its method may have failed only because the key
+     * was used, and that must neither replace the first answer nor reach the caller. Blocks.
+     */
+    EndOfTurn unlessKeyIsUsed(Work work, EndOfTurn turn, TransactionOutcome transaction) {
+        TurnRules.Caller caller = turn.outcome().caller();
+        boolean decidesNothing = caller == TurnRules.Caller.UNKNOWN || caller == TurnRules.Caller.RETRY_LATER;
+        Throwable objection = decidesNothing || turn.end() == End.FATAL_ERROR
+                ? null
+                : work.unprovenKeys().objection();
+        if (objection == null) {
+            return turn;
+        }
+        End end = End.TRANSIENT_FAILURE; // the retry meets a new instance, which reads its keys anew
+        return new EndOfTurn(
+                end,
+                TurnRules.decide(child.kind(), work.kind(), end),
+                null,
+                objection,
+                false,
+                explain(end, objection, transaction),
+                Obstacle.NONE);
+    }
+
     /** A state that cannot be captured ends the instance, whatever the application has listed. */
     EndOfTurn ofFailedCapture(Work work, Throwable failure) {
         TurnRules.Outcome outcome = rules().containsFailures() && FatalError.of(failure) == null

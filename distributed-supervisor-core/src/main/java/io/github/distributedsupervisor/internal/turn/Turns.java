@@ -100,7 +100,7 @@ public final class Turns {
                 child.name, delivery == null ? List.of() : delivery.envelope().callers());
         publications.runs(work);
         try {
-            Work.Admission admission = work.admit();
+            Work.Admission admission = work.admit(boundary != null);
             first.count(work, admission);
             switch (admission) {
                 case RUN -> run(work, transactions);
@@ -228,6 +228,12 @@ public final class Turns {
         }
 
         @Override
+        public void write(Transaction open) {
+            open.demandNew(work.unprovenKeys().keys());
+            super.write(open);
+        }
+
+        @Override
         ChildChange collect() {
             work.ended(Objects.requireNonNull(turn));
             if (ofMethod.changesResultLater().get()) {
@@ -258,6 +264,7 @@ public final class Turns {
 
     private void conclude(Work work, @Nullable Object result, @Nullable Throwable failure, TransactionOutcome outcome) {
         EndOfTurn turn = endOf(work, result, failure != null ? failure : changeWhileReadOnly(work), outcome);
+        turn = ends.unlessKeyIsUsed(work, turn, outcome);
         try {
             work.ended(turn);
         } catch (Throwable e) { // a codec of the application can throw anything

@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.turn.mailbox.Delivery;
 import io.github.distributedsupervisor.internal.turn.mailbox.HeldAnswers;
 import io.github.distributedsupervisor.internal.turn.rules.EndOfTurn;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
+import io.github.distributedsupervisor.internal.turn.state.UnprovenKeys;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +53,14 @@ public interface Work {
     /** Called instead of {@link #admit} when its transaction must wait. It is then the next of its kind again. */
     default void putBack() {}
 
-    default Admission admit() {
+    /** Decides whether it runs, which would be in the transaction of its turn or without one. */
+    default Admission admit(boolean inTransaction) {
         return Admission.RUN;
+    }
+
+    /** The request keys that {@link #admit} has taken for new without a query. */
+    default UnprovenKeys unprovenKeys() {
+        return UnprovenKeys.NONE;
     }
 
     /** What a job has decided about this exception; null for other work, and for an exception that it has not seen. */

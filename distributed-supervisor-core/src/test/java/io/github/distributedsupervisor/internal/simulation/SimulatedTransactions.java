@@ -6,10 +6,12 @@ import io.github.distributedsupervisor.internal.bridge.FairSharePolicy;
 import io.github.distributedsupervisor.internal.bridge.MessageTable;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.rows.MemoryRows;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +102,7 @@ final class SimulatedTransactions implements Transactions {
 
         private final SimulatedMessages.@Nullable Changes messages;
         private @Nullable StoredChild written;
+        private List<StoredReceipt.Key> newKeys = List.of();
 
         Open(@Nullable Account account) {
             this.account = account;
@@ -117,6 +120,11 @@ final class SimulatedTransactions implements Transactions {
         }
 
         @Override
+        public void demandNew(List<StoredReceipt.Key> keys) {
+            newKeys = keys;
+        }
+
+        @Override
         public boolean write(StoredChild next) {
             simulation.unrest.access(Unrest.Access.STORE_WRITE, next.name());
             simulation.table.awaitLock();
@@ -125,7 +133,8 @@ final class SimulatedTransactions implements Transactions {
             return !simulation.uses(Mitigation.COMMIT_OWNS_ROW)
                     || (row != null
                             && row.incarnation() == next.incarnation()
-                            && row.revision() == next.revision() - 1);
+                            && row.revision() == next.revision() - 1
+                            && newKeys.stream().noneMatch(simulation.database.receipts::containsKey));
         }
 
         @Override

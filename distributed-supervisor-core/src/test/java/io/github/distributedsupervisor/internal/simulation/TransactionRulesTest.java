@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.distributedsupervisor.internal.calls.content.Envelope;
 import io.github.distributedsupervisor.internal.calls.content.Payload;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
-import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.simulation.SimulatedTransactions.Fate;
 import io.github.distributedsupervisor.internal.transport.NodeRequest.ChildRequest;
 import java.util.ArrayList;
@@ -66,19 +65,6 @@ class TransactionRulesTest {
         play.awaitAnswers();
 
         assertThat(play.simulation.table.size()).isEqualTo(effects);
-    }
-
-    @Test
-    void noKeysAreReadWhileARestoreMayStillLoadReceipts() {
-        Play play = new Play();
-        ReceiptStore receipts = play.instance().node().records().receipts();
-        assertThat(receipts.keysOf(Account.NAME, null, 1)).isPresent();
-
-        play.restoreAfterACall();
-        play.simulation.runFor(5 * Simulation.SWEEP);
-
-        assertThat(receipts.restores()).isPositive();
-        assertThat(receipts.keysOf(Account.NAME, null, 1)).isEmpty();
     }
 
     @ParameterizedTest

@@ -82,14 +82,13 @@ class PostgresCallCostsIT {
     }
 
     @Test
-    void withoutATransactionOneStatementWritesTheRowAndTheReceipt() {
+    void withoutATransactionOneQueryComesFirstAndOneStatementWritesTheRowAndTheReceipt() {
         Wallet known = wallet("wallet", "without-transaction", 2);
 
-        assertThat(perCall(
-                        "calls",
-                        RECEIPTS + "|" + UPDATES,
-                        () -> known.payWithoutTransaction("own-" + UUID.randomUUID())))
-                .isEqualTo(1);
+        Runnable call = () -> known.payWithoutTransaction("own-" + UUID.randomUUID());
+
+        assertThat(perCall("calls", LOOKUPS, call)).isEqualTo(1);
+        assertThat(perCall("calls", INSERTIONS + "|" + UPDATES, call)).isEqualTo(1);
     }
 
     @Test

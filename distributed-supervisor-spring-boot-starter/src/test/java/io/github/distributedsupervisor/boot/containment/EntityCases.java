@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchNullPointerException;
 import io.github.distributedsupervisor.boot.internal.jdbc.pool.PoolGates;
 import io.github.distributedsupervisor.exception.ChildInvocationException;
 import io.github.distributedsupervisor.exception.InvalidMessageException;
+import io.github.distributedsupervisor.exception.RetryLaterException;
 import io.github.distributedsupervisor.internal.bridge.FairShareGate;
 import io.github.distributedsupervisor.internal.bridge.FairShareGate.Ticket;
 import io.github.distributedsupervisor.internal.bridge.FairSharePolicy.Group;
@@ -361,5 +362,71 @@ abstract class EntityCases extends RunningPlant {
         assertThat(awaitFailed(FailedMessage.Status.DEAD_LETTER, 1).get(0).cause())
                 .contains("without readOnly");
         assertThat(machine.count()).isZero();
+    }
+
+    /** Lets the entity wake and learn its keys while its receipts are missing, as during a slow restore. Makes four calls. */
+    private void restoreTheReceiptsLate() throws Exception {
+        String name = "machine:" + id;
+        machine.keyed("second", "");
+        machine.keyed("third", "");
+        List<Map<String, Object>> backup =
+                jdbc.queryForList("select * from supervised_receipt where child_name = ?", name);
+        jdbc.update("delete from supervised_receipt where child_name = ?", name);
+        cluster.supervisor(0).operations().restart(name);
+        machine.keyed("fourth", "");
+        machine.keyed("fifth", "");
+        jdbc.update("delete from supervised_receipt where child_name = ?", name); // the backup may have some of them
+        backup.forEach(row -> jdbc.update(
+                "insert into supervised_receipt (" + String.join(", ", row.keySet()) + ") values (?, ?, ?, ?, ?, ?, ?)",
+                row.values().toArray()));
+    }
+
+    static Stream<Exception> secondOutcomes() {
+        return Stream.of(
+                null,
+                new Plant.Listed(),
+                new Plant.Declined(),
+                new DuplicateKeyException("taken", new SQLException("taken", "23505")),
+                new RetryLaterException("busy"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("secondOutcomes")
+    void aReceiptThatIsRestoredLateAnswersItsRetryHoweverTheMethodWouldEnd(Exception failure) throws Exception {
+        String step = step(this::insert);
+        machine.keyed("old", step);
+        restoreTheReceiptsLate();
+        Plant.STEPS.put(step, failure == null ? this::insert : Plant.STEPS.get(insertingAndFailingOnce(failure)));
+
+        machine.keyed("old", step);
+
+        assertThat(List.of(machine.count(), rows())).containsExactly(5, 1);
+        Plant.STEPS.put(step, Plant.STEPS.get(throwing(new Plant.SoldOut())));
+        machine.keyed("old", step);
+    }
+
+    @Test
+    void aReceiptThatIsRestoredLateHoldsForADurableMessage() throws Exception {
+        String step = step(this::insert);
+        machine.keyed("old", step);
+        restoreTheReceiptsLate();
+
+        messagesTo(id).keyed("old", step);
+        cluster.awaitMessages();
+
+        assertThat(List.of(machine.count(), rows())).containsExactly(5, 1);
+        assertThat(operations().failed(1)).isEmpty();
+    }
+
+    @Test
+    void aReceiptThatIsRestoredLateKeepsAMethodWithoutATransactionFromRunning() throws Exception {
+        AtomicInteger runs = new AtomicInteger();
+        String step = step(runs::incrementAndGet);
+        machine.keyedWithoutTransaction("old", step);
+        restoreTheReceiptsLate();
+
+        machine.keyedWithoutTransaction("old", step);
+
+        assertThat(List.of(machine.count(), runs.get())).containsExactly(5, 1);
     }
 }

@@ -80,6 +80,8 @@ class Plant {
 
         void keyed(@RequestKey String key, String step) throws Exception;
 
+        void keyedWithoutTransaction(@RequestKey String key, String step) throws Exception;
+
         void withinASecond(String step) throws Exception;
 
         void readOnly(String step) throws Exception;
@@ -118,6 +120,11 @@ class Plant {
         @Override
         @Transactional
         public void keyed(String key, String step) throws Exception {
+            plain(step);
+        }
+
+        @Override
+        public void keyedWithoutTransaction(String key, String step) throws Exception {
             plain(step);
         }
 

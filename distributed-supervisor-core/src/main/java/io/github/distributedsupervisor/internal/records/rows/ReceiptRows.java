@@ -100,9 +100,8 @@ final class ReceiptRows implements ReceiptStore {
     /** One thread at a time, so that many children which wake together leave the connections to the searches. */
     @Override
     public Optional<List<UUID>> keysOf(String child, @Nullable UUID after, int limit) {
-        if (rows.writes.probe.outage() != null
-                || rows.writes.losses().isRecent()
-                || !readsKeys.compareAndSet(false, true)) {
+        if (rows.writes.probe.outage() != null || !readsKeys.compareAndSet(false, true)) {
+
             return Optional.empty();
         }
         try {
@@ -110,11 +109,6 @@ final class ReceiptRows implements ReceiptStore {
         } finally {
             readsKeys.set(false);
         }
-    }
-
-    @Override
-    public long restores() {
-        return rows.writes.losses().count();
     }
 
     @Override

@@ -19,10 +19,12 @@ import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Saved;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,8 @@ public final class OnceCalls {
         private byte @Nullable [] state;
         private int reminderChanges;
 
+        private UnprovenKeys unproven = UnprovenKeys.NONE;
+
         private Begun(Receipts.Id id, Receipts.Receipt receipt, OnceMethod method, long deadline) {
             this.id = id;
             this.receipt = receipt;
@@ -66,6 +70,10 @@ public final class OnceCalls {
 
         public List<Delivery> repetitions() {
             return repetitions;
+        }
+
+        public UnprovenKeys unprovenKeys() {
+            return unproven;
         }
     }
 
@@ -80,8 +88,11 @@ public final class OnceCalls {
     /** The calls whose answer is not complete. Created on first use. */
     private Map<Receipts.Id, Begun> running = Map.of();
 
-    /** Null before the first search, and without a database. */
+    /** Null before the first search for a transaction. */
     private @Nullable UsedKeys usedKeys;
+
+    /** Those of the last search. */
+    private UnprovenKeys unproven = UnprovenKeys.NONE;
 
     public OnceCalls(InstanceParts parts, InstanceState state, Reminders reminders, EntityOwner owner) {
         this.owner = owner;
@@ -97,8 +108,12 @@ public final class OnceCalls {
         hiddenKeys = DefaultMethods.thatHideKeys(type);
     }
 
-    /** Decides whether the method of a message runs. Null for a message that nobody repeats, which always does. */
-    public @Nullable Verdict admit(Delivery delivery, Object message) {
+    /**
+     * Decides whether the method of a message runs. Null for a message that nobody repeats, which always does.
+     *
+     * @param inTransaction whether the method would run in the transaction of its turn
+     */
+    public @Nullable Verdict admit(Delivery delivery, Object message, boolean inTransaction) {
         Envelope.Kind kind = delivery.envelope().kind();
         if (!(message instanceof Object[] call && call.length > 0 && call[0] instanceof String signature)
                 || !(kind == Envelope.Kind.INVOKE_ONCE || kind == Envelope.Kind.INVOKE)) {
@@ -112,7 +127,7 @@ public final class OnceCalls {
             return null;
         }
         try {
-            return admit(delivery, call, methods.get(signature));
+            return admit(delivery, call, methods.get(signature), inTransaction);
         } catch (ChildUnavailableException e) {
             // no refusal, because only the sender knows whether an earlier attempt may have taken effect
             return new Answered(Reply.Lost.undone(FailureText.messageOf(e)));
@@ -124,7 +139,8 @@ public final class OnceCalls {
     }
 
     /** @param declared the method as the class of the child declares it; null if only the sender knows its annotations */
-    private @Nullable Verdict admit(Delivery delivery, @Nullable Object[] message, @Nullable OnceMethod declared) {
+    private @Nullable Verdict admit(
+            Delivery delivery, @Nullable Object[] message, @Nullable OnceMethod declared, boolean inTransaction) {
         CallNumber number = CallNumber.in(delivery.envelope().headers());
         OnceMethod method = declared != null && (number == null || declared.keyIndex() >= 0)
                 ? declared
@@ -145,7 +161,7 @@ public final class OnceCalls {
         if (number != null && !call.id().isKey()) {
             receipts.heardFrom(number.sender(), number.lowestOpen(), deadline + OnceMethod.SHORTEST.toMillis());
         }
-        OnceCall.Search search = search(call);
+        OnceCall.Search search = search(call, inTransaction);
         Begun original = running.get(search.call().id());
         if (original != null && !search.mayBeOfOther()) {
             return join(original, search.call(), delivery);
@@ -153,26 +169,42 @@ public final class OnceCalls {
         return answerOrBegin(search, method, deadline);
     }
 
-    private OnceCall.Search search(OnceCall call) {
+    private OnceCall.Search search(OnceCall call, boolean inTransaction) {
+        unproven = UnprovenKeys.NONE;
         OnceCall.Places places = new OnceCall.Places(
-                state.receipts(), finder(call), parts.name(), services.time().receiptMillis());
+                state.receipts(),
+                finder(call, inTransaction),
+                parts.name(),
+                services.time().receiptMillis());
         return owner.tenant() == null ? call.searchShared(places) : call.searchOwn(places, owner.otherName());
     }
 
-    /** In an outage, the query fails at once, so that no method runs whose change would have to wait. */
-    private @Nullable ReceiptFinder finder(OnceCall call) {
+    /**
+     * Only a transaction can take back what a used key has done, so each other method gets its query. In an outage, the query fails
+     * at once, so that no method runs whose change would have to wait.
+     */
+    private @Nullable ReceiptFinder finder(OnceCall call, boolean inTransaction) {
         ReceiptStore rows = rows();
-        if (rows == null || !call.id().isKey() || parts.owner().outage() != null) {
+        if (rows == null
+                || !inTransaction
+                || !call.id().isKey()
+                || parts.owner().outage() != null) {
             return rows;
         }
-        if (usedKeys == null) {
-            usedKeys = new UsedKeys(rows, state.receipts());
-        }
-        return usedKeys;
+        UsedKeys used = usedKeys != null ? usedKeys : new UsedKeys(rows, state.receipts());
+        usedKeys = used;
+        return keys -> {
+            if (!used.takesForNew(keys)) {
+                return rows.find(keys);
+            }
+            unproven = new UnprovenKeys(keys, rows);
+            return Collections.nCopies(keys.size(), Optional.empty());
+        };
     }
 
     /** Like {@link #admit}, for a durable message. It takes effect once anyway, so only a key needs a receipt. Runs user code. */
-    public @Nullable Verdict admitMessage(@Nullable Object[] message, Map<String, String> headers) {
+    public @Nullable Verdict admitMessage(
+            @Nullable Object[] message, Map<String, String> headers, boolean inTransaction) {
         OnceMethod method = methods.get(message[0]);
         String key = method == null ? null : method.keyIn(message);
         if (method == null || key == null || key.isBlank()) {
@@ -181,7 +213,8 @@ public final class OnceCalls {
         OnceCall call =
                 Objects.requireNonNull(OnceCall.of(method, null, message, headers, services.calls(), services.codec()));
         state.receipts().prune(services.time().receiptMillis());
-        return answerOrBegin(search(call), method, services.time().epochMillis());
+        return answerOrBegin(
+                search(call, inTransaction), method, services.time().epochMillis());
     }
 
     private Reply cannotPromise(Rejection rejection, @Nullable Object method, String why) {
@@ -272,6 +305,7 @@ public final class OnceCalls {
         byte[] before = call.id().isKey() ? state.lastOrCurrent() : null;
         Begun begun = new Begun(call.id(), save(open, call.id(), method, deadline), method, deadline);
         begun.state = before;
+        begun.unproven = unproven;
         begun.reminderChanges = reminders.changes();
         running = running instanceof HashMap ? running : new HashMap<>();
         running.put(call.id(), begun);

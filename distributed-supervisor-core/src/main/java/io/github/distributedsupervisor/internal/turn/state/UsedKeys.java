@@ -2,14 +2,11 @@ package io.github.distributedsupervisor.internal.turn.state;
 
 import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.bridge.TenantNames;
-import io.github.distributedsupervisor.internal.records.ReceiptFinder;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
 import io.github.distributedsupervisor.internal.support.LogText;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,9 +17,9 @@ import org.slf4j.Logger;
  * <p>A receipt is in its child's record before it gets a row, and only the host writes that record. So a key is new if it was in no
  * row and not in the record at some time, and this instance has not saved it since. The rows are read page by page beside the usual
  * queries, so an instance that gets few calls pays little for many receipts. The keys are kept in a Bloom filter, whose only error
- * is a needless query.
+ * is a needless query. It misses the rows that a restore brings later, so its answers are {@link UnprovenKeys}.
  */
-final class UsedKeys implements ReceiptFinder {
+final class UsedKeys {
 
     private static final Logger LOG = LogText.logger(UsedKeys.class);
 
@@ -48,7 +45,6 @@ final class UsedKeys implements ReceiptFinder {
     /** Most instances that wake get a single call, so the first one reads no page. */
     private int callsBeforePage = 1;
 
-    private long restores;
     private @Nullable Filter filter;
 
     UsedKeys(ReceiptStore rows, Receipts inRecord) {
@@ -111,19 +107,14 @@ final class UsedKeys implements ReceiptFinder {
         }
     }
 
-    @Override
-    public List<Optional<StoredReceipt>> find(List<StoredReceipt.Key> keys) {
-        long now = rows.restores();
-        if (now != restores) {
-            restores = now;
-            filter = null;
-        }
+    /** Whether these keys need no query. May read a page first. */
+    boolean takesForNew(List<StoredReceipt.Key> keys) {
         if (callsBeforePage > 0) {
             callsBeforePage--;
         } else if (bits <= MOST_BITS) {
             tryPage(filter != null ? filter : begin(keys));
         }
-        return areNew(keys) ? Collections.nCopies(keys.size(), Optional.empty()) : rows.find(keys);
+        return areNew(keys);
     }
 
     private boolean areNew(List<StoredReceipt.Key> keys) {

@@ -32,6 +32,7 @@ import io.github.distributedsupervisor.internal.turn.rules.TurnRules.Retry;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.state.EntityOwner;
 import io.github.distributedsupervisor.internal.turn.state.OnceCalls;
+import io.github.distributedsupervisor.internal.turn.state.UnprovenKeys;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import io.github.distributedsupervisor.spi.MessageObserver;
 import java.lang.reflect.Method;
@@ -197,12 +198,12 @@ public final class CallHandling {
         }
 
         @Override
-        public Admission admit() {
+        public Admission admit(boolean inTransaction) {
             Object read = read();
             if (read == null) {
                 return Admission.SKIPPED;
             }
-            OnceCalls.Verdict verdict = once.admit(delivery, read);
+            OnceCalls.Verdict verdict = once.admit(delivery, read, inTransaction);
             if (verdict instanceof OnceCalls.Answered answered) {
                 reply = answered.reply();
                 if (reply instanceof Reply.Lost) {
@@ -240,6 +241,11 @@ public final class CallHandling {
                 delivery.reply(new Reply.Invalid(FailureText.messageOf(e)));
                 return null;
             }
+        }
+
+        @Override
+        public UnprovenKeys unprovenKeys() {
+            return receipt == null ? UnprovenKeys.NONE : receipt.unprovenKeys();
         }
 
         @Override

@@ -19,6 +19,7 @@ import io.github.distributedsupervisor.internal.turn.rules.TurnRules.End;
 import io.github.distributedsupervisor.internal.turn.rules.TurnRules.WorkKind;
 import io.github.distributedsupervisor.internal.turn.state.EntityOwner;
 import io.github.distributedsupervisor.internal.turn.state.OnceCalls;
+import io.github.distributedsupervisor.internal.turn.state.UnprovenKeys;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -124,7 +125,7 @@ public final class MessageTurn implements Work {
     }
 
     @Override
-    public Admission admit() {
+    public Admission admit(boolean inTransaction) {
         StoredMessage message = attempt.message();
         if (MessageContent.isToItself(message) && !reader.reception.life().equals(MessageContent.onlyFor(message))) {
             duplicate = true;
@@ -135,7 +136,7 @@ public final class MessageTurn implements Work {
         }
         try {
             if (method != null) {
-                return admitReadable(attempt.content().headers());
+                return admitReadable(attempt.content().headers(), inTransaction);
             }
         } catch (RuntimeException e) {
             unreadable = e;
@@ -143,7 +144,7 @@ public final class MessageTurn implements Work {
         return skip(attempt.putOff(LogText.explain(Objects.requireNonNull(unreadable))));
     }
 
-    private Admission admitReadable(Map<String, String> headers) {
+    private Admission admitReadable(Map<String, String> headers, boolean inTransaction) {
         if (attempt.isWithdrawn()) {
             duplicate = true;
             return skip(Attempt.Row.SET_ASIDE);
@@ -153,7 +154,7 @@ public final class MessageTurn implements Work {
         if (refusal != null) {
             return skip(attempt.refuse(RetryRules.ITS_RECEIVER + refusal));
         }
-        OnceCalls.Verdict verdict = once.admitMessage(call, headers);
+        OnceCalls.Verdict verdict = once.admitMessage(call, headers, inTransaction);
         if (verdict instanceof OnceCalls.Answered answered) {
             return withKnownKey(answered.reply());
         }
@@ -185,6 +186,11 @@ public final class MessageTurn implements Work {
     public @Nullable Object run() throws Throwable {
         Child child = parts.child().get();
         return ChildMethods.of(child.getClass()).invoke(child, call);
+    }
+
+    @Override
+    public UnprovenKeys unprovenKeys() {
+        return receipt == null ? UnprovenKeys.NONE : receipt.unprovenKeys();
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class RunHandling {
         }
 
         @Override
-        public Admission admit() {
+        public Admission admit(boolean inTransaction) {
             if (!due.isPlanned() || (due.isReminder() && reminders.hasChanged(due.name()))) {
                 due.notDone();
                 return Admission.SKIPPED;

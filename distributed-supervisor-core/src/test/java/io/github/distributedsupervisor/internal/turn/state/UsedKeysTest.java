@@ -32,7 +32,6 @@ class UsedKeysTest {
         final Map<String, NavigableSet<UUID>> rows = new HashMap<>();
         int queries;
         int pages;
-        long restores;
         boolean isBusy;
         Runnable beforePage = () -> {};
 
@@ -61,11 +60,6 @@ class UsedKeysTest {
         }
 
         @Override
-        public long restores() {
-            return restores;
-        }
-
-        @Override
         public boolean move(String child, Predicate<StoredReceipt> which, String other) {
             throw new UnsupportedOperationException();
         }
@@ -87,12 +81,9 @@ class UsedKeysTest {
     }
 
     private boolean finds(UUID hash, String... names) {
-        return keys
-                .find(Stream.of(names)
-                        .map(name -> new StoredReceipt.Key(name, hash))
-                        .toList())
-                .stream()
-                .anyMatch(Optional::isPresent);
+        List<StoredReceipt.Key> sought =
+                Stream.of(names).map(name -> new StoredReceipt.Key(name, hash)).toList();
+        return !keys.takesForNew(sought) && table.find(sought).stream().anyMatch(Optional::isPresent);
     }
 
     /** As an instance does, whose receipts get their rows at once. */
@@ -185,16 +176,6 @@ class UsedKeysTest {
         call(5, PLAIN);
 
         assertThat(List.of(table.queries, table.pages)).containsExactly(10, 1);
-    }
-
-    @Test
-    void theRowsOfARestoreAreFound() {
-        call(2, PLAIN);
-
-        List<UUID> loaded = store(PLAIN, 40);
-        table.restores++;
-
-        assertThat(loaded).allMatch(hash -> finds(hash, PLAIN));
     }
 
     @Test

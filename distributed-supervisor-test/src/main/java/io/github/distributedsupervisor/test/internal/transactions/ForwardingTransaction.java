@@ -3,7 +3,9 @@ package io.github.distributedsupervisor.test.internal.transactions;
 import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Passes all calls to another transaction. */
@@ -23,6 +25,11 @@ abstract class ForwardingTransaction implements Transaction {
     @Override
     public boolean meetsSetback(Throwable failure) {
         return inner.meetsSetback(failure);
+    }
+
+    @Override
+    public void demandNew(List<StoredReceipt.Key> keys) {
+        inner.demandNew(keys);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * Builds the statements that write receipts. Each can be repeated: it replaces a row only by one that expires later.
+ * Builds the statements that write receipts. None replaces a row by one that expires earlier, so a late one does no harm.
  *
  * @param table that of the receipts
  */
@@ -47,9 +47,27 @@ public record ReceiptWrites(Dialect dialect, String table, Owner owner) {
         return bytes;
     }
 
-    /** For one receipt, in the transaction that writes its child's row. It takes {@link #valuesOf}. */
+    /** For one receipt, in the transaction that writes its child's row. It takes {@link #valuesOf(String, StoredReceipt)}. */
     public String ofOne() {
         return upsert(selection());
+    }
+
+    /**
+     * Like {@link #ofOne}, but inserts nothing or fails if the key has a row. On PostgreSQL, it also fails while the load of a dump has
+     * not yet created the primary key.
+     */
+    public String ofNew() {
+        return "INSERT INTO " + table + " (" + COLUMNS + ") VALUES (?, ?, ?, ?, ?, ?, 0)"
+                + dialect.unlessPresent(Sql.each(KEY, "#"));
+    }
+
+    /** Finds the row of a key. It takes {@link #valuesOf(StoredReceipt.Key)}. */
+    public String search() {
+        return "SELECT 1 FROM " + table + Owner.WHERE + " AND child_name = ? AND key_hash = ?";
+    }
+
+    public List<?> valuesOf(StoredReceipt.Key key) {
+        return List.of(owner.key(), key.child(), bytesOf(key.hash()));
     }
 
     public List<?> valuesOf(String child, StoredReceipt receipt) {

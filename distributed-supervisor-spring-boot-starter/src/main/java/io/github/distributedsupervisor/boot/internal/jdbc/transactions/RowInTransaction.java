@@ -3,7 +3,6 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.boot.internal.jdbc.messages.JdbcMessageTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.rows.OwnedRowWrites;
-import io.github.distributedsupervisor.boot.internal.jdbc.rows.ReceiptWrites;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.JoinedCommit;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.PostgresCommit;
@@ -12,6 +11,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.sql.SqlFailure;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.TurnWriter;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Row;
 import io.github.distributedsupervisor.internal.records.rows.StoreBusyException;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
@@ -73,6 +73,7 @@ public record RowInTransaction(
             Connection connection,
             String child,
             @Nullable StoredChild row,
+            List<StoredReceipt.Key> newKeys,
             List<StoredMessage> handled,
             @Nullable JoinedCommit commit)
             throws SQLException {
@@ -82,17 +83,18 @@ public record RowInTransaction(
             all.add(JdbcMessageTable.deletion(writes.statements(), place, handled));
             expected.add(handled.size());
         }
-        if (row != null) {
-            all.add(new Sql(
-                    text(AS_CONFIRMED, () -> OwnedRowWrites.updateIn(place.child) + AS_CONFIRMED),
-                    writes.valuesOfUpdate(new Row(row, 0), row.incarnation(), row.revision() - 1)));
-            expected.add(1);
-        }
-        int ofRow = all.size() - 1;
-        List<Sql> receipts = row == null ? List.of() : insertions(row);
         boolean together = writes.statements().dialect() == Dialect.POSTGRESQL;
-        if (together) {
-            all.addAll(receipts);
+        TurnReceipts receipts = row == null ? null : new TurnReceipts(this, row, newKeys);
+        if (row != null && receipts != null) {
+            Sql update = new Sql(
+                    text(AS_CONFIRMED, () -> OwnedRowWrites.updateIn(place.child) + AS_CONFIRMED),
+                    writes.valuesOfUpdate(new Row(row, 0), row.incarnation(), row.revision() - 1));
+            if (together) {
+                receipts.addWith(update, all, expected);
+            } else {
+                all.add(update);
+                expected.add(1);
+            }
         }
         connection.clearWarnings();
         try {
@@ -104,13 +106,9 @@ public record RowInTransaction(
             if (!handled.isEmpty() && counts.get(0) != handled.size()) {
                 throw new NotCommittedException("its durable message was delivered or discarded meanwhile");
             }
-            boolean written = counts.get(ofRow) == 1;
-            if (written && !together) {
-                for (Sql insertion : receipts) {
-                    writes.statements().runOn(connection, insertion);
-                }
-            }
-            return written;
+            boolean written = counts.size() >= expected.size()
+                    && counts.subList(0, expected.size()).equals(expected);
+            return written && (together || receipts == null || receipts.writeOn(connection));
         } catch (SQLException e) {
             if (place.hasFailedElsewhere(e, handled.isEmpty() ? place.child : place.message)) {
                 throw otherDatabase(child, e);
@@ -127,17 +125,6 @@ public record RowInTransaction(
             }
             throw e;
         }
-    }
-
-    /** The statements for the receipts of a row. One that is there already changes nothing, so their counts do not matter. */
-    private List<Sql> insertions(StoredChild row) {
-        ReceiptWrites receipts = writes.receiptsIn(place.receipt);
-        if (row.receipts().size() > 1 && receipts.dialect() == Dialect.POSTGRESQL) {
-            return List.of(receipts.within(ReceiptWrites.rowsOf(List.of(row)), "new_child_name"));
-        }
-        return row.receipts().stream()
-                .map(each -> new Sql(text(place.receipt, receipts::ofOne), receipts.valuesOf(row.name(), each)))
-                .toList();
     }
 
     @Override

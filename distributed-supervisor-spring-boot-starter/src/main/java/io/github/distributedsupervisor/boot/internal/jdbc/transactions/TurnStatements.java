@@ -3,6 +3,7 @@ package io.github.distributedsupervisor.boot.internal.jdbc.transactions;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.JoinedCommit;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.turn.transactions.NotCommittedException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public interface TurnStatements {
 
     /** For the test kit, which keeps the rows in memory. */
-    TurnStatements WITHOUT_ROW = (connection, child, row, handled, commit) -> {
+    TurnStatements WITHOUT_ROW = (connection, child, row, newKeys, handled, commit) -> {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SELECT 1"); // fails where the write would, such as after an error that was caught
             return true;
@@ -39,9 +40,10 @@ public interface TurnStatements {
     default void begin(Connection connection, int idleSeconds) throws SQLException {}
 
     /**
-     * Returns whether the row was as expected.
+     * Returns whether the row and the receipts were as expected.
      *
      * @param row null for a listener, which only deletes its event
+     * @param newKeys the request keys that must have no receipts yet
      * @param handled the durable messages of the turn, which are deleted first. If one is no longer due, this throws a
      *     {@link NotCommittedException}
      * @param commit null unless the transaction may be committed at once, if all is as expected
@@ -50,6 +52,7 @@ public interface TurnStatements {
             Connection connection,
             String child,
             @Nullable StoredChild row,
+            List<StoredReceipt.Key> newKeys,
             List<StoredMessage> handled,
             @Nullable JoinedCommit commit)
             throws SQLException;

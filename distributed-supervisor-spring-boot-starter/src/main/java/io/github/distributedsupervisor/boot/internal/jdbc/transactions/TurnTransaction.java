@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.sql.SqlFailure;
 import io.github.distributedsupervisor.internal.bridge.Obstacle;
 import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.StoredMessage;
+import io.github.distributedsupervisor.internal.bridge.StoredReceipt;
 import io.github.distributedsupervisor.internal.bridge.Transaction;
 import io.github.distributedsupervisor.internal.support.LogText;
 import io.github.distributedsupervisor.internal.turn.transactions.BrokenTransactionException;
@@ -62,6 +63,7 @@ final class TurnTransaction implements Transaction {
     private @Nullable OrmSession session;
     private @Nullable Steps steps;
     private final List<StoredMessage> handled = new ArrayList<>(1);
+    private List<StoredReceipt.Key> newKeys = List.of();
 
     /** What a step of the turn has thrown during the commit, which Hibernate and Spring would wrap. */
     private @Nullable RuntimeException failedStep;
@@ -198,6 +200,11 @@ final class TurnTransaction implements Transaction {
     }
 
     @Override
+    public void demandNew(List<StoredReceipt.Key> keys) {
+        newKeys = keys;
+    }
+
+    @Override
     public boolean write(StoredChild row) {
         return write(row.name(), row);
     }
@@ -213,7 +220,7 @@ final class TurnTransaction implements Transaction {
         }
         return onConnection("write the row of the child", connection -> {
             limits.commitBegins(connection);
-            return rows.write(connection, child, row, handled, mayJoinCommit() ? joined : null);
+            return rows.write(connection, child, row, newKeys, handled, mayJoinCommit() ? joined : null);
         });
     }
 
