@@ -46,6 +46,17 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
         return record != null && record.live() ? record : null;
     }
 
+    /** Like {@link #readLive}. The tenant's entity does not inherit a tombstone under the plain name, so its receipts get their rows now. */
+    @Nullable
+    ChildRecord readLiveOrCompleteEnded(String plain) {
+        ChildRecord record = read(plain);
+        if (record == null || record.live()) {
+            return record;
+        }
+        receipts().completeEnded(plain);
+        return null;
+    }
+
     private @Nullable ChildRecord read(String name) {
         return await(context.lookup().readWithState(name));
     }
@@ -97,6 +108,7 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
             return giveWay(entity, twin);
         }
         if (twin != null) {
+            receipts().completeEnded(name);
             await(context.saves().erase(twin));
         }
         if (!name.equals(plain)) { // if the entity wakes before it is renamed, it looks under both names
@@ -126,7 +138,7 @@ record EntityRenamer(NodeContext context, TenantScope scope, MessageTable table)
                                         : renamed);
     }
 
-    private ReceiptStore receipts() {
+    ReceiptStore receipts() {
         return Objects.requireNonNull(context.lookup().receipts());
     }
 

@@ -168,7 +168,11 @@ final class TenantMigration implements TenantUpgrade {
         if (seen != null && now - seen < PLAIN_NAMES_MILLIS) {
             return true;
         }
-        if (withoutPlainNames.contains(type) || plainNames(type, "", 1).isEmpty()) {
+        if (withoutPlainNames.contains(type)) {
+            return false;
+        }
+        if (plainNames(type, "", 1).isEmpty()) {
+            renamer.receipts().completeEndedWithPlainNames(type); // from now on, no search reads these tombstones
             withoutPlainNames.add(type);
             return false;
         }
@@ -202,7 +206,7 @@ final class TenantMigration implements TenantUpgrade {
         String plain = hasPlainNames(MessageTable.typeOf(name))
                 ? Objects.requireNonNullElseGet(given, () -> plainOf(name))
                 : name;
-        ChildRecord entity = plain.equals(name) ? null : renamer.readLive(plain);
+        ChildRecord entity = plain.equals(name) ? null : renamer.readLiveOrCompleteEnded(plain);
         if (entity == null) {
             return name;
         }

@@ -17,6 +17,12 @@ public interface ReceiptStore extends ReceiptFinder {
      */
     Optional<List<UUID>> keysOf(String child, @Nullable UUID after, int limit);
 
+    /** Writes the rows that the tombstone of this name lacks, because its node has died between two statements. Blocks. */
+    void completeEnded(String child);
+
+    /** The same for all tombstones of a type whose names have no tenant. */
+    void completeEndedWithPlainNames(String type);
+
     /** Gives some rows of a child to another, or deletes them for null. Returns whether there was one. Blocks. */
     boolean move(String child, Predicate<StoredReceipt> which, @Nullable String other);
 

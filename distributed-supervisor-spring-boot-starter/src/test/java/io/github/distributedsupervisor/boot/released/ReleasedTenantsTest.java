@@ -25,6 +25,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -68,6 +70,52 @@ class ReleasedTenantsTest {
 
             await().until(messages::backlog, MessageBacklog.NONE::equals);
         }
+    }
+
+    /** The node of the release has died between the tombstone and the row of its last receipt. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theKeysOfAnEntityThatEndedWithItsPlainNameHoldForItsSuccessor(boolean plainNamesRemain) throws Exception {
+        Fixture fixture = Fixture.load("04773529", TenantsFixtureWriter.FILE, newDatabase())
+                .onTheSameMachine()
+                .longAfterTheKill();
+        sql = fixture.sql;
+        assertThat(sql.update("DELETE FROM supervised_receipt WHERE expires_at = 4103654431450"))
+                .as("the receipt of the key 'last'")
+                .isOne();
+        if (plainNamesRemain) { // a row that cannot be read is never renamed
+            sql.update(
+                    "UPDATE supervised_child SET phase = 'PASSIVE', content = ? WHERE child_name = 'contract:1001'",
+                    (Object) new byte[] {99});
+        } else {
+            sql.update("DELETE FROM supervised_child WHERE child_name = 'contract:1001'");
+        }
+        try (ConfigurableApplicationContext node = fixture.start("node-a", TenantsFixtureWriter.MODE)) {
+            supervisor = node.getBean(DistributedSupervisor.class);
+            await("names have tenants").until(() -> storedNames().contains("draft:~(globex)2002"));
+            Tenant.as("acme", () -> {
+                Contract successor = supervisor.entity("contract", "ended", Contract.class);
+                successor.amend("one");
+                successor.amend("two");
+
+                assertThat(successor.end("last")).isOne();
+
+                assertThat(successor.clauses()).containsExactly("one", "two");
+                checkAReceiptThatIsRestoredLateUnderThePlainName(successor);
+            });
+        }
+    }
+
+    private void checkAReceiptThatIsRestoredLateUnderThePlainName(Contract successor) {
+        String rename = "UPDATE supervised_receipt SET child_name = ? WHERE child_name = ?";
+        sql.update(rename, "in-the-backup", "contract:ended");
+        successor.sign("new", "three");
+        successor.sign("newer", "four");
+        sql.update(rename, "contract:ended", "in-the-backup");
+
+        assertThat(successor.sign("key", "short")).isOne();
+
+        assertThat(successor.clauses()).containsExactly("one", "two", "three", "four");
     }
 
     private void checkOwners() {

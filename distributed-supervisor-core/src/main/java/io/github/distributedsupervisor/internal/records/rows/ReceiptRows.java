@@ -5,15 +5,20 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.ReceiptEntries;
 import io.github.distributedsupervisor.internal.records.ReceiptStore;
+import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.Portions;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -152,11 +157,46 @@ final class ReceiptRows implements ReceiptStore {
         return any;
     }
 
-    /**
-     * Begins to save those tombstones again whose receipts lack a row, and returns their names. MySQL and H2 write a record
-     * and its receipts with two statements, and a node can die between them. Blocks.
-     */
+    @Override
+    public void completeEnded(String child) {
+        completeEnded(List.of(child));
+    }
+
+    @Override
+    public void completeEndedWithPlainNames(String type) {
+        List<RowTable.Head> page = List.of(RowTable.Head.before(RowRules.NOT_SET));
+        do {
+            RowTable.Head after = page.get(page.size() - 1);
+            page = rows.inForeground().query(same -> same.plainTombstones(type, after, Rows.PAGE));
+            completeEnded(page.stream().map(RowTable.Head::name).toList());
+        } while (page.size() == Rows.PAGE);
+    }
+
+    private void completeEnded(List<String> names) {
+        rows.inForeground().load(names, records -> {
+            for (ChildRecord tombstone : lackingRows(records)) {
+                if (rows.writes.reader().await(rows.writes.save(tombstone, Wait.BRIEFLY)) == WriteResult.UNKNOWN) {
+                    throw new RecordStoreException(
+                            "cannot save the receipts of the ended child '" + tombstone.name() + "'",
+                            new TimeoutException("the database has not confirmed the save"));
+                }
+            }
+            return true;
+        });
+    }
+
+    /** Begins to save those tombstones again whose receipts lack a row, and returns their names. Blocks. */
     Set<String> saveMissing(List<ChildRecord> records) {
+        Set<String> names = new HashSet<>();
+        for (ChildRecord tombstone : lackingRows(records)) {
+            names.add(tombstone.name());
+            var unused = rows.writes.save(tombstone, Wait.NOT_AT_ALL);
+        }
+        return names;
+    }
+
+    /** MySQL and H2 write a record and its receipts with two statements, and a node can die between them. */
+    private Collection<ChildRecord> lackingRows(List<ChildRecord> records) {
         long now = parts.time().receiptMillis();
         List<Expected> all = records.stream()
                 .filter(record -> record.phase() == Phase.REMOVED)
@@ -164,18 +204,18 @@ final class ReceiptRows implements ReceiptStore {
                         .filter(receipt -> receipt.expiresAt() > now)
                         .map(receipt -> new Expected(tombstone, receipt)))
                 .toList();
-        Set<String> names = new HashSet<>();
+        Map<String, ChildRecord> lacking = new LinkedHashMap<>();
         for (List<Expected> some : Portions.split(all, FOUND_TOGETHER)) {
             List<Optional<StoredReceipt>> found = rows.query(same ->
                     same.receipts().find(some.stream().map(Expected::key).toList()));
             for (int i = 0; i < some.size(); i++) {
                 ChildRecord tombstone = some.get(i).tombstone();
-                if (!some.get(i).isMetBy(found.get(i)) && names.add(tombstone.name())) {
-                    var unused = rows.writes.save(tombstone, Wait.NOT_AT_ALL);
+                if (!some.get(i).isMetBy(found.get(i))) {
+                    lacking.put(tombstone.name(), tombstone);
                 }
             }
         }
-        return names;
+        return lacking.values();
     }
 
     /** Deletes one page of the rows that have expired, and returns whether there may be more. Blocks. */

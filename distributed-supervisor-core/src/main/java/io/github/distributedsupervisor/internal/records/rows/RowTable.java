@@ -173,6 +173,11 @@ public interface RowTable {
     /** The next rows in this phase that are due by this time, ordered by their due times and names. */
     List<Head> heads(Phase phase, Head after, long dueBy, int limit);
 
+    /** Like {@link #heads}, for the tombstones of a type whose names have no tenant. */
+    default List<Head> plainTombstones(String type, Head after, int limit) {
+        return List.of();
+    }
+
     /** The rows of those of these children that sleep. */
     List<Head> sleepingHeads(List<String> names);
 

@@ -60,6 +60,16 @@ class UsedKeysTest {
         }
 
         @Override
+        public void completeEnded(String child) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void completeEndedWithPlainNames(String type) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public boolean move(String child, Predicate<StoredReceipt> which, String other) {
             throw new UnsupportedOperationException();
         }

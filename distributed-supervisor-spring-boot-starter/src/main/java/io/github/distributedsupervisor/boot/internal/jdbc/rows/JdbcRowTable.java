@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Dialect;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
+import io.github.distributedsupervisor.internal.bridge.TenantNames;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.Phase;
@@ -173,8 +174,22 @@ public final class JdbcRowTable implements RowTable {
 
     @Override
     public List<Head> heads(Phase phase, Head after, long dueBy, int limit) {
+        return heads(phase, Sql.of("due_at <= ?", dueBy), after, limit);
+    }
+
+    /** Follows the index on the phase, which has the names too, so that no living child is read. */
+    @Override
+    public List<Head> plainTombstones(String type, Head after, int limit) {
+        Sql plain = Sql.of(
+                "POSITION(? IN child_name) = 1 AND POSITION(? IN child_name) <> 1",
+                type + ":",
+                TenantNames.prefixOf(type));
+        return heads(Phase.REMOVED, plain, after, limit);
+    }
+
+    private List<Head> heads(Phase phase, Sql condition, Head after, int limit) {
         String sql = HEADS + table + Owner.WHERE
-                + " AND phase = ? AND due_at <= ? AND "
+                + " AND phase = ? AND " + condition.text() + " AND "
                 + (postgres
                         ? "due_at >= 0 AND (due_at, child_name) > (?, ?)"
                         : "due_at >= ? AND (due_at > ? OR child_name > ?)")
@@ -186,7 +201,7 @@ public final class JdbcRowTable implements RowTable {
                         HEAD,
                         owner.key(),
                         phase.name(),
-                        dueBy,
+                        condition.values(),
                         Collections.nCopies(postgres ? 1 : 2, after.dueAt()),
                         after.name());
     }
