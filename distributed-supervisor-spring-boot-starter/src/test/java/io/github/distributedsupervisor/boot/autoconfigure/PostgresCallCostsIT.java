@@ -69,13 +69,15 @@ class PostgresCallCostsIT {
         servers.close();
     }
 
-    /** The insertion shares the round trip of the child's row. */
+    /** The insertion shares the statement of the child's row. */
     @Test
     void aNewKeyAddsOneInsertionAndARetryOnlyOneQuery() {
         Wallet known = wallet("wallet", "known", 2);
 
         assertThat(sum("calls", LOOKUPS, () -> pay(known))).isZero();
         assertThat(perCall("calls", INSERTIONS, () -> pay(full))).isEqualTo(1);
+        assertThat(perCall("calls", INSERTIONS + "|" + UPDATES, () -> pay(full)))
+                .isEqualTo(1);
         assertThat(perCall("calls", RECEIPTS + "|" + UPDATES, () -> full.pay("key-0")))
                 .isEqualTo(1);
         assertThat(perCall("calls", RECEIPTS, full::payWithoutKey)).isZero();
@@ -99,7 +101,7 @@ class PostgresCallCostsIT {
             Wallet wallet = wallet("wallet", id, 1); // it reads its keys from the second call on
             addReceipts("wallet:" + id, receipts);
 
-            assertThat(perCall("wal_bytes", all, () -> pay(wallet))).isBetween(500L, 1_300L);
+            assertThat(perCall("wal_bytes", all, () -> pay(wallet))).isBetween(500L, 1_100L);
             assertThat(perCall("rows", LOOKUPS, () -> pay(wallet))).isLessThan(25);
             assertThat(perCall("shared_blks_hit + shared_blks_read", all, () -> pay(wallet)))
                     .isLessThan(40);

@@ -355,14 +355,15 @@ public final class Receipts {
         }
     }
 
-    /** Drops the receipts that have rows. The newest one stays, so that the record tells whether a retry is likely. */
+    /** Drops the receipts that have rows. The newest answer stays, so that the record tells whether a retry is likely. */
     public void dropThoseWithRows() {
-        if (withRows < 2) {
+        if (withRows == 0 || keyed.size() == 1) {
             return;
         }
         Receipt newest = null;
         for (Receipt receipt : keyed.values()) {
-            if (hasRow(receipt) && (newest == null || receipt.until >= newest.until)) {
+            if ((hasRow(receipt) || (receipt.needsRow() && receipt.answer() != null))
+                    && (newest == null || receipt.until >= newest.until)) {
                 newest = receipt;
             }
         }

@@ -77,8 +77,10 @@ public final class PostgresCommit {
             texts.add(changes.get(i).text());
             values.add(changes.get(i).values());
             if (i < expected.size()) {
-                values.add(expected.get(i));
                 counts.set(i, expected.get(i));
+            }
+            if (i == expected.size() - 1) {
+                values.add(expected);
             }
         }
         String sql =
@@ -106,10 +108,17 @@ public final class PostgresCommit {
         all.add("SELECT " + check(turn.reachesDatabase(), OF_PLACE) + ", "
                 + (turn.hasMethod() ? check(PostgresDialect.IS_MARKED, OF_MARK) + ", " : "")
                 + PostgresDialect.limitsOf(turn));
-        for (int i = 0; i < changes.size(); i++) {
-            String count = " RETURNING 1) SELECT " + check("count(*) = ?", Integer.toString(i)) + " FROM changed";
-            all.add(i < counted ? "WITH changed AS (" + changes.get(i) + count : changes.get(i));
+        // one statement for all that are counted, each of which runs when its check needs the count
+        StringJoiner parts = new StringJoiner(", ", "WITH ", " SELECT ");
+        StringJoiner checks = new StringJoiner(", ");
+        for (int i = 0; i < counted; i++) {
+            parts.add("changed" + i + " AS (" + changes.get(i) + " RETURNING 1)");
+            checks.add(check("(SELECT count(*) FROM changed" + i + ") = ?", Integer.toString(i)));
         }
+        if (counted > 0) {
+            all.add(parts.toString() + checks);
+        }
+        changes.subList(counted, changes.size()).forEach(all::add);
         return all.toString();
     }
 
