@@ -64,7 +64,8 @@ final class KeyWatch {
         }
         Mark from = dropOldMarks();
         long after = from == null ? 0 : from.id();
-        List<Change> changes = rows.changesAfter(receiver, after, from == null ? 1 : MOST_CHANGES);
+        // with the row of the mark itself, which shows that the ids have not gone back
+        List<Change> changes = rows.changesAfter(receiver, Math.max(0, after - 1), from == null ? 1 : MOST_CHANGES);
         List<Change> unseen = changes.stream()
                 .filter(change -> !seen.contains(change.id()))
                 .sorted(Comparator.comparingLong(Change::id))
@@ -75,13 +76,32 @@ final class KeyWatch {
             reset();
             return null;
         }
-        mark(seen.stream().reduce(after, Math::max));
+        mark(seen.isEmpty() && after > 0 ? lowerMarks(after) : seen.stream().reduce(after, Math::max));
         boolean isOverdue = began - roundAt >= Math.min(LONGEST_PAUSE, heldKeys * PAUSE_PER_KEY);
         if (from == null || isOverdue || unseen.stream().anyMatch(change -> change.key() == KeyRows.NONE)) {
             roundAt = began;
             return null;
         }
         return unseen;
+    }
+
+    /**
+     * A restore makes the table give out its ids again. So when no row is left from a mark on, the marks fall to the newest row, whose
+     * id is returned. That costs later looks nothing, because no row lies between.
+     */
+    private long lowerMarks(long id) {
+        long newest = rows.changesAfter(receiver, 0, 1).stream()
+                .mapToLong(Change::id)
+                .max()
+                .orElse(0);
+        if (newest >= id) {
+            return id; // it has come since the look
+        }
+        List<Mark> earlier = List.copyOf(marks);
+        marks.clear();
+        earlier.forEach(mark -> marks.add(new Mark(mark.at(), newest)));
+        seen = Set.of(newest);
+        return newest;
     }
 
     /** Returns the newest mark that is old enough, which stays; null if there is none yet. */

@@ -350,6 +350,26 @@ class KeysInTurnTest {
         assertThat(table.keysRead).isLessThan(5);
     }
 
+    @Test
+    void theWatchFindsEventsWhoseIdsARestoreGivesOutAgain() {
+        holdKeysUntilTheyAreWatched(1_000);
+        long inBackup = table.lastId;
+        LongStream.range(100, 150).forEach(table::add);
+        IntStream.range(0, 3).forEach(sweep -> hintAfter(2_000));
+
+        table.keysById.tailMap(inBackup, false).clear();
+        table.due.values().forEach(ids -> ids.removeIf(id -> id > inBackup));
+        table.lastId = inBackup;
+        hintAfter(2_000);
+        table.keysRead = 0;
+
+        for (long key = 1; key < 5; key++) {
+            table.add(key);
+            assertThat(hintAfter(1_000)).containsExactly(key);
+        }
+        assertThat(table.keysRead).isLessThan(20);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"note for all", "many events", "earlier release", "failed read", "gap", "nothing"})
     void aRoundFindsWhatTheWatchCannotName(String cause) {
