@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.distributedsupervisor.TimeLimits;
 import io.github.distributedsupervisor.multijvm.faults.Referee.Gap;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,13 @@ class GracefulIT {
             }
             cluster.awaitFairShares(0, 1, 2);
             judge(cluster, ROUNDS, Duration.ofSeconds(3));
+            for (int i = 0; i < cluster.size(); i++) {
+                assertThat(Files.readAllLines(
+                                cluster.directory().resolve("node-" + i + ".log"), StandardCharsets.ISO_8859_1))
+                        .filteredOn(line ->
+                                line.contains("suspected to be dead") || line.contains("Removing connection to"))
+                        .isEmpty();
+            }
         }
     }
 
