@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,10 @@ final class WatchedPool extends HikariDataSource {
     private final boolean ignoresOwnership = Boolean.getBoolean(BookingApplication.WITHOUT_OWNERSHIP);
 
     private final boolean ignoresDeletion = Boolean.getBoolean(BookingApplication.WITHOUT_DELETION);
+
+    /** Without the label of its lease, the transaction of a paused node survives the failover, and reaches its last check. */
+    private final boolean hidesLabel =
+            ignoresOwnership || Boolean.getBoolean(BookingApplication.WITHOUT_DELETION_CHECK);
 
     static void watch(Point point, Runnable action) {
         WATCHED.set(Map.of(point, action));
@@ -56,6 +61,12 @@ final class WatchedPool extends HikariDataSource {
             reach(Point.AFTER_COMMIT);
             return null;
         }
+        if (hidesLabel && method.getName().equals("prepareStatement") && arguments[0] instanceof String sql) {
+            arguments[0] = withoutLabel(sql);
+        }
+        if (hidesLabel && method.getName().equals("createStatement")) {
+            return withoutLabel((Statement) Objects.requireNonNull(invoke(connection, method, arguments)));
+        }
         if (method.getName().equals("setNetworkTimeout")) {
             reach(Point.BEFORE_LIMIT);
         }
@@ -79,6 +90,20 @@ final class WatchedPool extends HikariDataSource {
                     "UPDATE $1 SET attempts = 0");
         }
         return invoke(connection, method, arguments);
+    }
+
+    private static String withoutLabel(String sql) {
+        return sql.replace("~lease-", "~other-");
+    }
+
+    private Object withoutLabel(Statement statement) {
+        return Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Statement.class}, (proxy, method, arguments) -> {
+                    if (arguments != null && arguments[0] instanceof String sql) {
+                        arguments[0] = withoutLabel(sql);
+                    }
+                    return invoke(statement, method, arguments);
+                });
     }
 
     private Object alwaysCountingOne(PreparedStatement statement) {
