@@ -2,6 +2,7 @@ package io.github.distributedsupervisor.benchmarks;
 
 import io.github.distributedsupervisor.ChildSpec;
 import io.github.distributedsupervisor.DistributedSupervisor;
+import io.github.distributedsupervisor.EntityName;
 import io.github.distributedsupervisor.Registration;
 import io.github.distributedsupervisor.SupervisorNode;
 import io.github.distributedsupervisor.Topic;
@@ -55,7 +56,7 @@ final class InterfacesNode {
     private static final long ROUND_NANOS = 30_000_000;
     private static final int DEAD_LETTERS = 100;
     private static final String TENANT = "measured";
-    private static final String SHELF = "shelf:read";
+    private static final String SHELF = EntityName.ofTenant(TENANT, "shelf:read");
 
     /** The processes, in the order of their starts. All children run on the host, or in the test kit. */
     enum Kind {
@@ -111,6 +112,7 @@ final class InterfacesNode {
                         "distributed-supervisor.console.enabled=true",
                         "distributed-supervisor.console.show-states=true",
                         "distributed-supervisor.messages.types.failing.max-attempts=1",
+                        "distributed-supervisor.cluster.interface=127.0.0.1",
                         "distributed-supervisor.cluster.port=" + Loopback.freePort(),
                         "distributed-supervisor.role=" + (kind == Kind.CLIENT ? "client" : "node"))
                 .run();
@@ -158,10 +160,10 @@ final class InterfacesNode {
                     }
                 })
                 .join();
+        currentTenant.set(TENANT);
         supervisor.entity(Shelf.class, "read").put(parcel);
         Collections.nCopies(DEAD_LETTERS, new Failing(parcel)).forEach(context::publishEvent);
         deliver();
-        currentTenant.set(TENANT);
         register("called");
         parcels().subscribe(Parcel::acknowledge);
     }
@@ -195,7 +197,7 @@ final class InterfacesNode {
         String key = UUID.randomUUID().toString();
         if (feature == Feature.PURGE) {
             supervisor.entity(Shelf.class, key).put(parcel);
-            return "shelf:" + key;
+            return EntityName.ofTenant(TENANT, "shelf:" + key);
         }
         if (feature == Feature.RETRY) {
             deliver();
