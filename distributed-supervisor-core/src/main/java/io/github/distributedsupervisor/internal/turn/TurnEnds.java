@@ -153,7 +153,8 @@ public final class TurnEnds {
     EndOfTurn unlessKeyIsUsed(Work work, EndOfTurn turn, TransactionOutcome transaction) {
         TurnRules.Caller caller = turn.outcome().caller();
         boolean decidesNothing = caller == TurnRules.Caller.UNKNOWN || caller == TurnRules.Caller.RETRY_LATER;
-        Throwable objection = decidesNothing || turn.end() == End.FATAL_ERROR
+        // a broken transaction may have committed a part, so its key must stay used even if the query fails
+        Throwable objection = decidesNothing || turn.end() == End.FATAL_ERROR || turn.end() == End.BROKEN_TRANSACTION
                 ? null
                 : work.unprovenKeys().objection();
         if (objection == null) {

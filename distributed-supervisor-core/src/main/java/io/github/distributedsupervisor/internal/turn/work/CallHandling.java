@@ -118,6 +118,9 @@ public final class CallHandling {
         /** Whether its transaction could not begin, so that its method has not run. */
         private boolean notBegun;
 
+        /** Whether its method runs without a transaction, so that a checkpoint may save a part of its change. */
+        private boolean maySaveAhead;
+
         /** Whether the turn can still roll back without a crash when its result is known. */
         private boolean canRollBack;
 
@@ -250,6 +253,7 @@ public final class CallHandling {
 
         @Override
         public void begins(boolean inTransaction) {
+            maySaveAhead = !inTransaction;
             canRollBack = inTransaction || child.kind().isEntity();
             if (!envelope.kind().isAnswered() && envelope.kind() != Envelope.Kind.STREAM_SIGNAL) {
                 delivery.reply(Reply.Accepted.INSTANCE);
@@ -320,7 +324,7 @@ public final class CallHandling {
             if (unsendable != null) {
                 return unsendable;
             }
-            if (turn.outcome().retry() != Retry.NO && turn.outcome().caller() == Caller.RETRY_LATER) {
+            if (turn.outcome().retry() != Retry.NO && turn.outcome().caller() == Caller.RETRY_LATER && !maySaveAhead) {
                 return Reply.Lost.undone(explain(turn));
             }
             return switch (turn.outcome().retry() == Retry.NO ? turn.outcome().caller() : Caller.UNKNOWN) {
@@ -497,12 +501,13 @@ public final class CallHandling {
 
         /** The sender repeats a call that takes effect once, and does so for a lost answer. */
         private Reply replyAfter(Throwable failure) {
-            if (FailureText.unwrapped(failure) instanceof NotCommittedException certain) {
-                String why = "the method of child '" + delivery.envelope().name()
-                        + "' has run, but its last change is not saved, because " + certain.getMessage();
-                return delivery.envelope().kind() == Envelope.Kind.INVOKE_ONCE
-                        ? Reply.Lost.undone(why)
-                        : Reply.Failed.of(new RetryLaterException(why), false);
+            if (FailureText.unwrapped(failure) instanceof NotCommittedException certain
+                    && delivery.envelope().kind() != Envelope.Kind.INVOKE_ONCE) {
+                return Reply.Failed.of(
+                        new RetryLaterException("the method of child '"
+                                + delivery.envelope().name() + "' has run, but its last change is not saved, because "
+                                + certain.getMessage()),
+                        false);
             }
             return new Reply.Lost(
                     "the backups or the store have not confirmed its change: " + FailureText.summaryOf(failure));
