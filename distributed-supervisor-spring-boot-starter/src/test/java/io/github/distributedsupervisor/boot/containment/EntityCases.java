@@ -26,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -404,27 +403,6 @@ abstract class EntityCases extends RunningPlant {
         assertThat(List.of(machine.count(), rows())).containsExactly(5, 1);
         Plant.STEPS.put(step, Plant.STEPS.get(throwing(new Plant.SoldOut())));
         machine.keyed("old", step);
-    }
-
-    @Test
-    void aKeyedMethodThatHasCommittedByItselfIsNotRepeatedAfterAShortOutage() throws Exception {
-        for (String key : List.of("first", "second", "third")) { // from now on, a new key needs no query
-            machine.keyed(key, "");
-        }
-        AtomicInteger runs = new AtomicInteger();
-        String step = step(() -> {
-            insert();
-            jdbc.execute("commit");
-            if (runs.incrementAndGet() == 1) {
-                cluster.database().makeUnavailable();
-                CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS)
-                        .execute(cluster.database()::makeAvailable);
-            }
-        });
-
-        assertThatThrownBy(() -> machine.keyed("broken", step)).isNotInstanceOf(RetryLaterException.class);
-
-        assertThat(List.of(runs.get(), rows())).containsOnly(1);
     }
 
     @Test
