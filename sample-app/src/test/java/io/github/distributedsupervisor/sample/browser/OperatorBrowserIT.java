@@ -92,7 +92,11 @@ class OperatorBrowserIT {
         assertThat(browser.run("return document.title").asString()).startsWith("Old data, from ");
         assertThat(page.count("main section:not([hidden]) .old")).isEqualTo(page.count("main section:not([hidden])"));
         assertThat(page.count("button.act:disabled")).isPositive().isEqualTo(actions);
-        assertThat(browser.text("body")).doesNotContain("login", "Running");
+        assertThat(browser.run(
+                                "return [...document.querySelectorAll('header, .body')].map(part => part.textContent).join()")
+                        .asString())
+                .contains("Was running")
+                .doesNotContain("login", "Running");
         page.assertSound("old-data");
 
         proxy.repair();
