@@ -22,7 +22,8 @@ export function findings(model) {
   const { value, at, problem } = model.cluster;
   if (problem) {
     return [finding('bad', 'unknown', value ? `Old data, from ${clock(at)}` : 'No data',
-      `${sentence(problem)} ${value ? 'The page shows what it knew then, and its actions are off. It' : 'The page'} keeps trying.`)];
+      `${sentence(problem)} ${value ? 'The page shows what it knew then, and its actions are off. It' : 'The page'} keeps trying.`),
+    value?.census && !model.pulse.problem && ofSilence(value)].filter(Boolean);
   }
   const asking = finding('quiet', 'waits', 'Asking the nodes …', '');
   if (!value?.census) {
@@ -56,15 +57,13 @@ function ofNodes(model) {
   const summary = model.cluster.value;
   const { role, lease, unreachable } = summary;
   const loss = ofLoss(model);
-  // a record that lay on a silent node is missed by the node that answers, which then lists itself
-  const silent = unreachable.filter((name) => name !== summary.node?.name);
+  const silence = ofSilence(summary);
   return [
     role?.kind === 'CUT_OFF' && ofRole(role),
     !role && !lease.held && finding('bad', 'ill', 'This node runs no children', `${lease.needed} nodes must reach each other for that, and fewer do.`),
     loss,
-    silent.length > 0 && finding('warn', 'unknown',
-      `${all(silent).replace(/^the /, 'The ')} ${verb(silent.length, 'does', 'do')} not answer${waiting(summary)}`, 'What runs there is missing on this page.'),
-    !loss && silent.length === 0 && unreachable.length > 0
+    silence,
+    !loss && !silence && unreachable.length > 0
       && finding('warn', 'unknown', 'Some children cannot be read', 'The list is incomplete. That is usual for a moment after a node was lost.'),
     !loss && role?.kind === 'WAITING' && ofRole(role),
     !loss && role?.kind === 'ACTIVE' && role.remainingMillis > 0 && finding('warn', 'waits', 'This node still waits for lost nodes',
@@ -73,6 +72,13 @@ function ofNodes(model) {
       && finding('warn', 'unknown', 'An active node is missing', 'The database lists more active nodes than this node reaches.'),
     role?.databaseProblem && finding('warn', 'waits', 'This node does not reach the database', sentence(role.databaseProblem)),
   ];
+}
+
+function ofSilence(summary) {
+  // a record that lay on a silent node is missed by the node that answers, which then lists itself
+  const silent = summary.unreachable.filter((name) => name !== summary.node?.name);
+  return silent.length > 0 && finding('warn', 'unknown',
+    `${all(silent).replace(/^the /, 'The ')} ${verb(silent.length, 'does', 'do')} not answer${waiting(summary)}`, 'What runs there is missing on this page.');
 }
 
 function waiting({ statuses, census }) {

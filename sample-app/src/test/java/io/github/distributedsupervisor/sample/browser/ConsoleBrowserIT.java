@@ -163,6 +163,25 @@ class ConsoleBrowserIT {
         assertThat(page.seen()).anyMatch(each -> each.startsWith("warn | The state of nodes"));
     }
 
+    /** The summary waits for a frozen node, while the node of the page says which one that is. */
+    @Test
+    void consoleNamesTheFrozenNodeThatDelaysItsData() {
+        console(writer, "");
+        String frozen = reader.getBean(DistributedSupervisor.class)
+                .operations()
+                .local()
+                .node()
+                .id();
+
+        browser.run("""
+                const silent = [arguments[0]];
+                window.fetch = (path) => (path.startsWith('data/pulse') ? Promise.resolve(Response.json({ silent })) : new Promise(() => {}));
+                """, frozen);
+
+        browser.awaitText("#health[data-tone=bad]", "Old data");
+        browser.awaitText("#findings", "reader does not answer");
+    }
+
     @Test
     void wallDoesNotCallADrainedNodeLeaving() {
         SupervisorNode node = supervisor.nodes().stream()
