@@ -285,6 +285,9 @@ final class Channel {
         lock.lock();
         try {
             route.found(found, waiting, unreachable);
+            if (route.node() != null && !waiting.isEmpty()) {
+                channels.foundAfterWaitSince(progressNanos);
+            }
             flush();
         } finally {
             lock.unlock();
@@ -483,6 +486,16 @@ final class Channel {
     /** Whether the child outlasts a failure of its node, as long as the database answers. */
     boolean failsOverSoon() {
         return route.mayBeLeased;
+    }
+
+    /** Whether its child has no node yet, and nothing is known to keep it from getting one. */
+    boolean awaitsNode() {
+        lock.lock();
+        try {
+            return route.node() == null && route.isOnItsWay();
+        } finally {
+            lock.unlock();
+        }
     }
 
     boolean isStalledSince(long nanos) {

@@ -181,9 +181,14 @@ final class ChannelRoute {
         return delay.delay();
     }
 
+    /** Whether the last search has named no obstacle. */
+    boolean isOnItsWay() {
+        return delay.equals(Whereabouts.Found.ON_ITS_WAY);
+    }
+
     /** Like {@link #delay}. Without the database, the host of an entity returns its calls and cannot tell why. */
     String causeOfTimeout() {
-        return mayBeLeased && delay.equals(Whereabouts.Found.ON_ITS_WAY) && channels.whereabouts.databaseFails()
+        return mayBeLeased && isOnItsWay() && channels.whereabouts.databaseFails()
                 ? "this node does not reach the database"
                 : delay();
     }

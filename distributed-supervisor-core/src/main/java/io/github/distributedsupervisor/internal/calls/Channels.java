@@ -62,6 +62,9 @@ public final class Channels {
     /** Until then no request is refused, because a pause of this process has made all children look stalled. */
     private volatile long graceEndNanos;
 
+    /** Until then, the children that wait for a node count as a queue that moves. */
+    private volatile long queueMovesUntilNanos;
+
     /**
      * The limits for messages that wait or are being sent.
      *
@@ -92,6 +95,7 @@ public final class Channels {
         this.timer = timer;
         this.capacity = capacity;
         this.graceEndNanos = time.nanos();
+        this.queueMovesUntilNanos = graceEndNanos;
     }
 
     /** Starts to remove idle channels. */
@@ -223,6 +227,14 @@ public final class Channels {
         tickSoon();
     }
 
+    /** Notes that a child has got its node. A child that has got it at once says nothing about those that wait. */
+    void foundAfterWaitSince(long sinceNanos) {
+        long now = time.nanos();
+        if (now - sinceNanos >= RequestLimit.QUEUED_NANOS) {
+            queueMovesUntilNanos = now + RequestLimit.STALL_NANOS;
+        }
+    }
+
     /** Refuses the unsent calls to stalled children that exceed the limit, beginning with the newest channel. */
     private void refuseExcessRequests(long now) {
         if (!requests.isExceeded() || now - graceEndNanos < 0) {
@@ -230,8 +242,10 @@ public final class Channels {
         }
         boolean failing = whereabouts.isFailing();
         boolean outage = whereabouts.databaseFails();
+        boolean queueMoves = !failing && !outage && now - queueMovesUntilNanos < 0;
         List<Channel> stalled = watched.stream()
                 .distinct()
+                .filter(channel -> !(queueMoves && channel.awaitsNode()))
                 .filter(channel -> channel.isStalledSince(
                                 now - RequestLimit.stallNanos(channel.failsOverSoon() ? outage : failing))
                         || channel.isBehindSince(now - RequestLimit.STALL_NANOS))

@@ -8,12 +8,16 @@ import java.util.function.Predicate;
 /**
  * Keeps children that do not answer from taking more than half of the web server's threads. Only an unsent call can be
  * refused without doubt about its outcome. So beyond that half, a {@link Channel} holds back the calls that would only
- * wait elsewhere, and {@link Channels} refuses them when their child has stalled or fallen behind. Any thread.
+ * wait elsewhere, and {@link Channels} refuses them when their child has stalled or fallen behind. Children that wake one
+ * after the other have not stalled while that goes on, just as requests that wait for a busy pool. Any thread.
  */
 public final class RequestLimit {
 
     /** Long enough for the first calls of a cold JVM, and for the failover of an entity. */
     static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** A child that gets its node after this time has waited in a queue. */
+    static final long QUEUED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Long enough for the children that the failure has spared. */
     private static final long STALL_NANOS_IN_FAILURE = TimeUnit.MILLISECONDS.toNanos(250);

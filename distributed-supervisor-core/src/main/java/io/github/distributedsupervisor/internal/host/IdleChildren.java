@@ -66,7 +66,12 @@ final class IdleChildren {
     }
 
     private long bytesOf(ChildRecord record) {
-        return ChildMemory.withWaste(records.freedBySleep(record), record.bytes());
+        return bytesOf(record.bytes());
+    }
+
+    /** The memory of a child with a record of this size. */
+    long bytesOf(int recordBytes) {
+        return ChildMemory.withWaste(records.freedBySleep(recordBytes), recordBytes);
     }
 
     /** @param wanted the memory of the large children that wait for room */

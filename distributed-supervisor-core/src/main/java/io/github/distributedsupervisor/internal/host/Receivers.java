@@ -86,7 +86,8 @@ public final class Receivers {
             @Override
             public long millisAfterWake() {
                 return followsRest()
-                        ? Receivers.this.millisAfterWake(parts.records().freedBySleep(child.record()))
+                        ? Receivers.this.millisAfterWake(
+                                parts.records().freedBySleep(child.record().bytes()))
                         : 0;
             }
 

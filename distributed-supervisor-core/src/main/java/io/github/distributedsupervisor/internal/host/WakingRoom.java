@@ -78,13 +78,16 @@ public final class WakingRoom {
 
     /** Reserves room for a child unless it must wait. {@link #entered} must follow a reservation. */
     public boolean enter(ChildRecord record) {
-        long bytes = idle.largeBytes(record);
-        if (bytes == 0 || coming.containsKey(record.name())) {
+        return enter(record.name(), idle.largeBytes(record));
+    }
+
+    private boolean enter(String name, long bytes) {
+        if (bytes == 0 || coming.containsKey(name)) {
             return true;
         }
         boolean fits = waiting.isEmpty() && memory.next(used(), busy) != ChildMemory.Next.NONE;
         if (fits) {
-            coming.put(record.name(), bytes);
+            coming.put(name, bytes);
             count(bytes);
         }
         return fits;
@@ -96,11 +99,30 @@ public final class WakingRoom {
      * @param then gets true when room is reserved, and false when the wait has ended without
      */
     public void await(ChildRecord record, Consumer<Boolean> then) {
-        Waiter earlier = waiting.put(record.name(), new Waiter(idle.largeBytes(record), time.millis(), then));
+        await(record.name(), idle.largeBytes(record), then);
+    }
+
+    /** Like {@link #enter(ChildRecord)} and then {@link #await(ChildRecord, Consumer)}, before the record is read. */
+    public void reserve(String name, int recordBytes, Consumer<Boolean> then) {
+        long bytes = idle.bytesOf(recordBytes);
+        if (enter(name, bytes)) {
+            then.accept(true);
+        } else {
+            await(name, bytes, then);
+        }
+    }
+
+    private void await(String name, long bytes, Consumer<Boolean> then) {
+        Waiter earlier = waiting.put(name, new Waiter(bytes, time.millis(), then));
         lookSoon();
         if (earlier != null) {
             earlier.then().accept(false);
         }
+    }
+
+    /** Whether a child waits for room, so that its row need not be read again. */
+    public boolean isAwaitedBy(String name) {
+        return waiting.containsKey(name);
     }
 
     /** Ends a reservation, because the child has started or will not. */

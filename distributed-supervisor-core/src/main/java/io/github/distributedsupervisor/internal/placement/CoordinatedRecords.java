@@ -6,6 +6,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Outcome;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -23,9 +24,13 @@ import org.jspecify.annotations.Nullable;
 public record CoordinatedRecords(NodeContext context) {
 
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
+        read(name, RecordLookup.Room.ENDLESS, replyTo, then);
+    }
+
+    void read(String name, RecordLookup.Room room, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
         BooleanSupplier trusted = context.takeovers().beginRead(context.directory()::members);
         context.lookup()
-                .read(name)
+                .read(name, room)
                 .whenCompleteAsync(
                         (record, failure) -> {
                             ChildFailure unreadable = record != null && record.unreadable()

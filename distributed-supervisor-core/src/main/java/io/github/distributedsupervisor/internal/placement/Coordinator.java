@@ -15,6 +15,7 @@ import io.github.distributedsupervisor.internal.placement.decisions.NodeState;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Condition;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
@@ -104,7 +105,11 @@ public final class Coordinator {
      * Reads the record for a request. Continues with null only when the child has neither a record nor an instance.
      */
     void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
-        records.read(name, replyTo, record -> {
+        read(name, RecordLookup.Room.ENDLESS, replyTo, then);
+    }
+
+    void read(String name, RecordLookup.Room room, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
+        records.read(name, room, replyTo, record -> {
             if (record == null && (host.find(name) != null || taken.isTaken(name, time.millis()))) {
                 checks.all(); // the record was removed from the map
                 replyTo.accept(NodeReply.RETRY);

@@ -102,7 +102,7 @@ public final class DirectPath {
             replyTo.accept(NodeReply.runsOn(directory.self()));
         } else if (!leases.holds()) {
             replyTo.accept(LEFT);
-        } else if (isUnderWay(name)) {
+        } else if (isUnderWay(name) || host.stops().room.isAwaitedBy(name)) {
             replyTo.accept(NodeReply.RETRY);
         } else {
             records.readRow(name, replyTo, row -> decide(request, row, replyTo));

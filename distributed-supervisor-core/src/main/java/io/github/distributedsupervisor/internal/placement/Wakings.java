@@ -50,7 +50,7 @@ record Wakings(
             assignments.await(name, replyTo);
             return;
         }
-        coordinator.read(name, replyTo, record -> {
+        read(name, replyTo, record -> {
             if (record != null
                     && known != null
                     && record.spec().notes().suspended()
@@ -81,6 +81,24 @@ record Wakings(
                 StoredSpec spec = Objects.requireNonNullElse(types.onDemand(name), known)
                         .ownedBy(known.notes().owner());
                 startOnDemand(spec, record, asker, reply -> retryElsewhere(spec, asker, reply, replyTo));
+            }
+        });
+    }
+
+    /** Reads a large sleeping child only when it has room here, so that it is read once. A claim of this node keeps that room. */
+    private void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
+        Reservation room =
+                new Reservation(name, host.stops().room, context.threads().control(), claimed);
+        Consumer<NodeReply> failed = reply -> {
+            room.endWait();
+            room.giveBack();
+            replyTo.accept(reply);
+        };
+        coordinator.read(name, room, failed, record -> {
+            room.endWait();
+            then.accept(record);
+            if (!claims.isOpen(name) || !claimed.contains(name)) {
+                room.giveBack();
             }
         });
     }

@@ -23,8 +23,22 @@ public interface RecordLookup {
         AT_ONCE
     }
 
+    /** The memory for children that wake. */
+    interface Room {
+
+        Room ENDLESS = bytes -> CompletableFuture.completedFuture(true);
+
+        /** Completes when a record of this size may come into memory, and fails if it may not. Any thread. */
+        CompletableFuture<?> reserve(int recordBytes);
+    }
+
     /** Reads a record, which may be a tombstone. */
     CompletableFuture<@Nullable ChildRecord> read(String name);
+
+    /** Like {@link #read(String)}, but waits for room before it loads a large sleeping child from the database. */
+    default CompletableFuture<@Nullable ChildRecord> read(String name, Room room) {
+        return read(name);
+    }
 
     /** Reads a record without the map, which is enough for a child with a short lease. */
     default CompletableFuture<@Nullable ChildRecord> readRow(String name) {

@@ -78,8 +78,8 @@ public interface RecordSaves {
         return record;
     }
 
-    /** An estimate of the memory that the sleep of this child would free, in bytes. */
-    default long freedBySleep(ChildRecord record) {
+    /** An estimate of the memory that the sleep of a child with a record of this size would free, in bytes. */
+    default long freedBySleep(int recordBytes) {
         return 0;
     }
 

@@ -10,6 +10,7 @@ import io.github.distributedsupervisor.internal.calls.Whereabouts.Found;
 import io.github.distributedsupervisor.internal.calls.content.OnceMethod;
 import io.github.distributedsupervisor.internal.calls.content.Reply;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -158,6 +159,44 @@ class RequestLimitTest {
 
         assertThat(refused()).hasSize(outage ? 2 : 0);
         assertThat(sent()).hasSize(outage ? 4 : 6);
+    }
+
+    private List<CompletableFuture<Found>> requestSleepers(int count) {
+        List<CompletableFuture<Found>> wakings = new ArrayList<>();
+        network.search = name -> {
+            wakings.add(new CompletableFuture<>());
+            return wakings.get(wakings.size() - 1);
+        };
+        request(count, i -> "cart:" + i);
+        return wakings;
+    }
+
+    @Test
+    void childrenThatWakeOneAfterTheOtherGetAllCalls() {
+        List<CompletableFuture<Found>> wakings = requestSleepers(8);
+        for (int call = 1; call <= 8; call++) {
+            time.pass(Duration.ofSeconds(2));
+            wakings.get(call - 1).complete(Found.at("node-1"));
+            network.accept(String.valueOf(call));
+        }
+
+        assertThat(network.outcomes.values()).hasSize(8).containsOnly(Reply.Accepted.INSTANCE);
+    }
+
+    @Test
+    void childrenThatWakeNoLongerKeepHalfOfTheThreadsAlthoughOthersAreFoundAtOnce() {
+        List<CompletableFuture<Found>> wakings = requestSleepers(7);
+        time.pass(Duration.ofSeconds(2));
+        wakings.get(0).complete(Found.at("node-1"));
+        network.accept("1");
+        time.pass(Duration.ofSeconds(2));
+        network.search = name -> completed(Found.at("node-1"));
+        request(1, i -> "healthy");
+        network.accept("8");
+        assertThat(refused()).isEmpty();
+
+        time.pass(Duration.ofMillis(1_100));
+        assertThat(refused()).containsExactly("6", "7");
     }
 
     @Test

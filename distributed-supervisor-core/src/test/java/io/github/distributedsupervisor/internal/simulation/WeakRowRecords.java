@@ -39,8 +39,8 @@ final class WeakRowRecords extends RowRecords {
     }
 
     @Override
-    public CompletableFuture<ChildRecord> read(String name) {
-        return simulation.uses(Mitigation.MAP_IS_A_HINT) ? super.read(name) : entries.read(name);
+    public CompletableFuture<ChildRecord> read(String name, Room room) {
+        return simulation.uses(Mitigation.MAP_IS_A_HINT) ? super.read(name, room) : entries.read(name);
     }
 
     @Override

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.distributedsupervisor.boot.internal.jdbc.JdbcClusterDatabase;
+import io.github.distributedsupervisor.boot.internal.jdbc.rows.Compression;
 import io.github.distributedsupervisor.boot.internal.jdbc.rows.OwnedRowWrites;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.RowInTransaction;
 import io.github.distributedsupervisor.boot.internal.jdbc.transactions.TurnStatements;
@@ -35,7 +36,8 @@ final class FrozenTurns implements AutoCloseable {
 
     FrozenTurns(TestDatabase database, ClusterDatabase store) {
         JdbcClusterDatabase jdbc = (JdbcClusterDatabase) store;
-        OwnedRowWrites writes = new OwnedRowWrites(jdbc.statements(), jdbc.tables(), jdbc.owner(), "node", false);
+        OwnedRowWrites writes = new OwnedRowWrites(
+                jdbc.statements(), jdbc.tables(), jdbc.owner(), "node", false, Compression.OF_SERVER);
         this.database = database;
         this.store = store;
         this.statements = new RowInTransaction(writes, jdbc.place(), jdbc.lease(), true);

@@ -126,6 +126,42 @@ abstract class RowTableContract {
         });
     }
 
+    private static Row large(String name, String phase, long revision) {
+        return new Row(new StoredChild(name, "room", phase, false, 5, revision, new byte[50_000]), 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void largeRowsFollowTheSameRulesAndTellTheirSizes(boolean together) {
+        withTable(table -> {
+            create(table, running("a", 5, 5), running("b", 5, 5), running("c", 5, 9));
+
+            assertThat(run(
+                            together,
+                            table::take,
+                            Stream.of("a", "b", "c")
+                                    .map(name -> new Take(large(name, "RUNNING", 6), version(5, 5), ANY))
+                                    .toList()))
+                    .containsExactly(Taken.WRITTEN, Taken.WRITTEN, Taken.REFUSED);
+            assertThat(run(together, table::save, List.of(large("a", "PASSIVE", 7), large("c", "PASSIVE", 7))))
+                    .containsExactly(true, false);
+
+            assertThat(run(
+                            together,
+                            names -> {
+                                Map<String, RowTable.Preview> found = table.preview(names, 3);
+                                return names.stream().map(found::get).toList();
+                            },
+                            List.of("a", "b", "c", "d")))
+                    .usingRecursiveComparison()
+                    .isEqualTo(Arrays.asList(
+                            new RowTable.Preview(null, 50_000, true),
+                            new RowTable.Preview(null, 50_000, false),
+                            new RowTable.Preview(new byte[] {9, -1, 0}, 3, false),
+                            null));
+        });
+    }
+
     @Test
     void receiptsAreDeletedInBoundedSteps() {
         withTable(table -> {

@@ -80,6 +80,19 @@ final class Hints {
         return timer.limit(map.putHint(entry.name(), entry, null), PUT_MILLIS);
     }
 
+    /** Removes the entry with this record or an earlier one, and sends no state. Tries once. */
+    CompletableFuture<Outcome> withdraw(ChildRecord last) {
+        return drop(last)
+                .thenComposeAsync(
+                        outcome -> {
+                            ChildRecord entry = outcome.current();
+                            return entry != null && !entry.unreadable() && entry.revision() < last.revision()
+                                    ? drop(entry)
+                                    : CompletableFuture.completedFuture(outcome);
+                        },
+                        Runnable::run);
+    }
+
     private CompletableFuture<Outcome> replace(@Nullable ChildRecord entry, ChildRecord record, Put put) {
         if (entry != null && (rules.isAhead(entry, record) || (entry.unreadable() && !entry.isUnreadableInStore()))) {
             return CompletableFuture.completedFuture(Outcome.of(false, entry));

@@ -95,15 +95,23 @@ record HostChanges(StoreWrites writes, RowParts parts, RowRepair repair, Sleepin
         if (runsOn && next.spec() == before.spec() && next.followsRow() == before.followsRow()) {
             return CompletableFuture.completedFuture(saved);
         }
-        CompletableFuture<Outcome> published = parts.publish(before, next);
-        if (next.phase() == Phase.PASSIVE) {
-            sleeping.changed(1);
-            if (repair.isInTheWay(next)) {
-                published.thenRunAsync(() -> parts.hints().dropSoon(next), Runnable::run);
-            }
-        }
+        CompletableFuture<Outcome> published =
+                next.phase() == Phase.PASSIVE ? tellOfSleep(before, next) : parts.publish(before, next);
         return parts.awaitMap(before, runsOn ? RUNNING_MILLIS : RowAcquirer.MAP_MILLIS, published)
                 .thenApplyAsync(inTime -> saved, Runnable::run);
+    }
+
+    private CompletableFuture<Outcome> tellOfSleep(ChildRecord before, ChildRecord next) {
+        sleeping.changed(1);
+        if (RowRules.keepsStateInRow(next) && !parts.needsEntry(next)) {
+            repair.note(next.name()); // a late copy of an earlier record may follow
+            return parts.hints().withdraw(before);
+        }
+        CompletableFuture<Outcome> published = parts.publish(before, next);
+        if (repair.isInTheWay(next)) {
+            published.thenRunAsync(() -> parts.hints().dropSoon(next), Runnable::run);
+        }
+        return published;
     }
 
     /** Goes on when the map has the change. If the map is silent, the row may still come first. */

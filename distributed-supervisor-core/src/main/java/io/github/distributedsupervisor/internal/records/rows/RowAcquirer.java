@@ -3,6 +3,8 @@ package io.github.distributedsupervisor.internal.records.rows;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.support.Batches;
 import io.github.distributedsupervisor.internal.support.Timer;
 import java.util.Optional;
@@ -45,6 +47,14 @@ final class RowAcquirer {
     /** The valid record of a name whose entry was just read. Corrects the entry. */
     CompletableFuture<@Nullable ChildRecord> confirm(String name, @Nullable ChildRecord entry) {
         return find(name, entry).thenApplyAsync(Found::valid, Runnable::run);
+    }
+
+    /** The record of a name that had no entry. See {@link RecordLookup#read(String, RecordLookup.Room)}. */
+    CompletableFuture<@Nullable ChildRecord> readWithoutEntry(String name, RecordLookup.Room room) {
+        return parts.rows()
+                .read(name, room)
+                .thenApplyAsync(
+                        row -> row.map(found -> compare(null, found).valid()).orElse(null), Runnable::run);
     }
 
     /** Whether this change concerns an entity with a short lease, so that it needs neither the list of nodes nor the map. */
@@ -192,7 +202,11 @@ final class RowAcquirer {
                             }
                             parts.rows().writes.losses().saved(next);
                             ChildRecord likely = before != null && parts.needsEntry(before) ? before : null;
-                            return parts.awaitMap(next, MAP_MILLIS, parts.publish(likely, next))
+                            boolean wakes =
+                                    before != null && before.phase() == Phase.PASSIVE && next.phase() == Phase.RUNNING;
+                            ChildRecord entry =
+                                    wakes && RowRules.keepsStateInRow(next) ? RowRules.signpost(next) : next;
+                            return parts.awaitMap(next, MAP_MILLIS, parts.publish(likely, entry))
                                     .thenApplyAsync(
                                             inTime -> Outcome.of(true, next).stored(true), Runnable::run);
                         },

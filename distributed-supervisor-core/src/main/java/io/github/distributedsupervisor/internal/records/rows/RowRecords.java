@@ -145,17 +145,25 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
 
     @Override
     public CompletableFuture<@Nullable ChildRecord> read(String name) {
-        return map.read(name).thenComposeAsync(entry -> read(name, entry), Runnable::run);
+        return read(name, Room.ENDLESS);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable ChildRecord> read(String name, Room room) {
+        return map.read(name)
+                .thenComposeAsync(
+                        entry -> entry == null ? acquirer.readWithoutEntry(name, room) : readBeside(name, entry),
+                        Runnable::run);
     }
 
     /** The entry is enough for a child of this node. For a child of another member, it must do when the database is silent. */
-    private CompletableFuture<@Nullable ChildRecord> read(String name, @Nullable ChildRecord entry) {
+    private CompletableFuture<@Nullable ChildRecord> readBeside(String name, ChildRecord entry) {
         ChildRecord own = parts.node().hosted(name);
-        if (entry != null && own != null && own.incarnation() == entry.incarnation() && parts.isActive()) {
+        if (own != null && own.incarnation() == entry.incarnation() && parts.isActive()) {
             return CompletableFuture.completedFuture(entry);
         }
         CompletableFuture<@Nullable ChildRecord> valid = acquirer.confirm(name, entry);
-        return entry != null && entry.established() && parts.hasMemberAsHost(entry)
+        return entry.established() && parts.hasMemberAsHost(entry)
                 ? timer.limit(valid, ROW_MILLIS)
                         .exceptionallyComposeAsync(silence -> ifItsHostAgrees(entry, silence), Runnable::run)
                 : valid;
@@ -306,8 +314,8 @@ public class RowRecords extends RecordsInMap implements GroupRecords {
     }
 
     @Override
-    public long freedBySleep(ChildRecord record) {
-        return CHILD_BYTES + (long) COPIES * record.bytes();
+    public long freedBySleep(int recordBytes) {
+        return CHILD_BYTES + (long) COPIES * recordBytes;
     }
 
     /** A difference in the map is only a reason to ask the row. Also corrects the entry. */

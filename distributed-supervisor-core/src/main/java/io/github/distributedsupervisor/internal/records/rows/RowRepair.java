@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,14 +163,40 @@ final class RowRepair {
                     && ((!parts.needsEntry(entry) && parts.rules().mayEvict(entry, row))
                             || (row == null && isLeftOver(entry)))) {
                 dropped.add(entry);
-            } else if (row != null) {
+            } else if (row != null && !pointsTo(entry, hosted.get(name), row)) {
                 different.add(name);
             }
         }
         MapWrites.awaitAll(dropped.stream().map(parts.hints()::drop).toList());
+        different.removeAll(restingWithoutEntry(different, entries));
         int written = align(different, entries);
         parts.node().check(names);
         return written;
+    }
+
+    /** Whether an entry is the {@link RowRules#signpost} of a child that runs here, which needs no copy of its state. */
+    private static boolean pointsTo(@Nullable ChildRecord entry, @Nullable ChildRecord own, Version row) {
+        return entry != null
+                && own != null
+                && RowRules.keepsStateInRow(own)
+                && Version.of(own).equals(row)
+                && own.continuesRunOf(entry)
+                && entry.followsRow()
+                && entry.revision() < own.revision()
+                && entry.state() == null;
+    }
+
+    /** The names that sleep, and neither have an entry nor need one. Their rows may be large, and are not loaded. */
+    private Set<String> restingWithoutEntry(List<String> names, Map<String, ChildRecord> entries) {
+        List<String> missing =
+                names.stream().filter(name -> !entries.containsKey(name)).toList();
+        long horizon = parts.horizon();
+        return missing.isEmpty()
+                ? Set.of()
+                : rows.query(table -> table.sleepingHeads(missing)).stream()
+                        .filter(head -> head.dueAt() > horizon)
+                        .map(RowTable.Head::name)
+                        .collect(Collectors.toSet());
     }
 
     private void saveOwn(@Nullable ChildRecord own, @Nullable Version row) {

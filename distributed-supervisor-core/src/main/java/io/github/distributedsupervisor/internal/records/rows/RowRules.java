@@ -10,6 +10,8 @@ import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.RecordMerge;
 import io.github.distributedsupervisor.internal.records.Records;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
+import io.github.distributedsupervisor.internal.support.Portions;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,9 @@ public class RowRules {
     /** By how much the entry of a child that was let go leads its host's record. A late commit or save has the revision between. */
     static final long LET_GO = 2;
 
+    /** By how much a {@link #signpost} is behind its row. No change that is made from it covers that row. */
+    private static final long SIGNPOST_LAG = 1_000;
+
     /** The due time of a row whose child is awake, or that was written without one. */
     static final long NOT_SET = 0;
 
@@ -42,6 +47,19 @@ public class RowRules {
     /** Whether the record needs no entry in the map until it is due. */
     static boolean rests(ChildRecord record) {
         return record.phase() == Phase.PASSIVE || record.phase() == Phase.REMOVED;
+    }
+
+    /** Whether the state of this record need not travel through the map, because it is large, and only its row counts. */
+    static boolean keepsStateInRow(ChildRecord record) {
+        return record.followsRow() && record.bytes() > Portions.LARGE_BYTES;
+    }
+
+    /**
+     * The entry for a child that has woken, without its state. To every release it looks like the usual entry of a running child,
+     * which is behind the row. It is the same change as no row, so a take that is based on it is refused.
+     */
+    static ChildRecord signpost(ChildRecord woken) {
+        return woken.withoutState().numbered(woken.revision() - SIGNPOST_LAG, UUID.randomUUID(), woken.incarnation());
     }
 
     /** When a resting record needs attention, in epoch millis. */

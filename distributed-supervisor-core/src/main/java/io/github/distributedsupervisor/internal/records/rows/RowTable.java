@@ -9,10 +9,9 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.RecordFormat;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,12 +116,28 @@ public interface RowTable {
     /** The contents of the rows, by name. Names without a row are missing. */
     Map<String, byte[]> load(Collection<String> names);
 
+    /**
+     * What the first read of a row finds.
+     *
+     * @param content null if it is too large
+     * @param sleeps whether its child sleeps; only known if the content is left out
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Preview(byte @Nullable [] content, int bytes, boolean sleeps) {}
+
     /** Like {@link #load}, but without the contents that have more bytes than this. */
-    default Map<String, Optional<byte[]>> load(Collection<String> names, int mostBytes) {
-        return load(names).entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        row -> Optional.of(row.getValue()).filter(content -> content.length <= mostBytes)));
+    default Map<String, Preview> preview(Collection<String> names, int mostBytes) {
+        Map<String, Preview> previews = new HashMap<>();
+        load(names)
+                .forEach((name, content) -> previews.put(
+                        name,
+                        content.length <= mostBytes
+                                ? new Preview(content, content.length, false)
+                                : new Preview(
+                                        null,
+                                        content.length,
+                                        StoreReader.parse(name, content).phase() == Phase.PASSIVE)));
+        return previews;
     }
 
     /** The versions of the rows, by name. Names without a row are missing. */

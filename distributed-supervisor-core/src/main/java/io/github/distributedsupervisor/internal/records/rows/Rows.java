@@ -4,6 +4,7 @@ import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.bridge.Transactions;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Phase;
+import io.github.distributedsupervisor.internal.records.RecordLookup;
 import io.github.distributedsupervisor.internal.records.RecordStoreException;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Version;
 import io.github.distributedsupervisor.internal.support.BackOff;
@@ -47,12 +48,15 @@ final class Rows {
     private final Timer timer;
     private final String node;
     private final Set<String> unreadable;
-    private final Batches<String, Supplier<CompletableFuture<Optional<ChildRecord>>>> reads;
+    private final Batches<String, FirstRead> reads;
     private final Batches<String, Optional<ChildRecord>> largeReads;
     private final Batches<RowTable.Take, RowTable.Taken> takes;
 
     /** What the blocking methods read. */
     private final RowTable scannedTable;
+
+    /** @param large null unless the row must be read again, alone */
+    private record FirstRead(Optional<ChildRecord> small, RowTable.@Nullable Preview large) {}
 
     /** @param writeBack see {@link HostSaves} */
     Rows(StoreSetup setup, String node, Predicate<StoredChild> writeBack) {
@@ -94,19 +98,34 @@ final class Rows {
 
     /** An unreadable row gives a placeholder. */
     CompletableFuture<Optional<ChildRecord>> read(String name) {
-        return explained(
-                reads.add(name).thenComposeAsync(Supplier::get, Runnable::run),
-                "cannot read child '" + name + "' from the database");
+        return read(name, RecordLookup.Room.ENDLESS);
     }
 
-    /** For each name, what gives its record. Nobody knows the sizes before, so the large rows are read one by one later. */
-    private List<Supplier<CompletableFuture<Optional<ChildRecord>>>> readAll(List<String> names) {
-        Map<String, Optional<byte[]>> contents = table.load(names, Portions.LARGE_BYTES);
-        List<Supplier<CompletableFuture<Optional<ChildRecord>>>> records = new ArrayList<>();
+    /** The same, but the content of a large sleeping child is read only when there is room for it. */
+    CompletableFuture<Optional<ChildRecord>> read(String name, RecordLookup.Room room) {
+        String what = "cannot read child '" + name + "' from the database";
+        return explained(reads.add(name), what)
+                .thenComposeAsync(
+                        first -> {
+                            RowTable.Preview large = first.large();
+                            return large == null
+                                    ? CompletableFuture.completedFuture(first.small())
+                                    : (large.sleeps() ? room : RecordLookup.Room.ENDLESS)
+                                            .reserve(large.bytes())
+                                            .thenComposeAsync(
+                                                    reserved -> explained(largeReads.add(name), what), Runnable::run);
+                        },
+                        Runnable::run);
+    }
+
+    /** Nobody knows the sizes before, so the large rows are read one by one later. */
+    private List<FirstRead> readAll(List<String> names) {
+        Map<String, RowTable.Preview> previews = table.preview(names, Portions.LARGE_BYTES);
+        List<FirstRead> records = new ArrayList<>();
         for (String name : names) {
-            Optional<ChildRecord> small = parse(name, contents.getOrDefault(name, Optional.empty()));
-            boolean large = small.isEmpty() && contents.containsKey(name);
-            records.add(() -> large ? largeReads.add(name) : CompletableFuture.completedFuture(small));
+            RowTable.Preview row = previews.get(name);
+            byte[] content = row == null ? null : row.content();
+            records.add(new FirstRead(parse(name, Optional.ofNullable(content)), content == null ? row : null));
         }
         return records;
     }

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.connections.Statements
 import io.github.distributedsupervisor.boot.internal.jdbc.connections.TablePlace;
 import io.github.distributedsupervisor.boot.internal.jdbc.members.JdbcGroupStore;
 import io.github.distributedsupervisor.boot.internal.jdbc.members.JdbcLeaseStore;
+import io.github.distributedsupervisor.boot.internal.jdbc.rows.Compression;
 import io.github.distributedsupervisor.boot.internal.jdbc.rows.JdbcRowTable;
 import io.github.distributedsupervisor.boot.internal.jdbc.rows.OwnedRowWrites;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
@@ -91,7 +92,8 @@ public record JdbcClusterDatabase(
     @Override
     public RowTable rowsFor(String node) {
         boolean batches = OwnedRowWrites.takesBatches(statements, tables.child());
-        OwnedRowWrites writes = new OwnedRowWrites(statements, tables, owner, node, batches);
+        OwnedRowWrites writes =
+                new OwnedRowWrites(statements, tables, owner, node, batches, Compression.of(statements));
         return new JdbcRowTable(writes, transactions.apply(new RowInTransaction(writes, place, lease, true)));
     }
 

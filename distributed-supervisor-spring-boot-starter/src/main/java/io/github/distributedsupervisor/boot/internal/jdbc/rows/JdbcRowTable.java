@@ -83,12 +83,17 @@ public final class JdbcRowTable implements RowTable {
     }
 
     @Override
-    public Map<String, Optional<byte[]>> load(Collection<String> names, int mostBytes) {
+    public Map<String, Preview> preview(Collection<String> names, int mostBytes) {
         return named(
-                "SELECT child_name, CASE WHEN OCTET_LENGTH(content) <= " + mostBytes + " THEN content END FROM "
-                        + table,
+                "SELECT phase, OCTET_LENGTH(content), child_name, CASE WHEN OCTET_LENGTH(content) <= " + mostBytes
+                        + " THEN content END FROM " + table,
                 names,
-                (row, number) -> Map.entry(row.getString(1), Optional.ofNullable(row.getBytes(2))));
+                (row, number) -> Map.entry(
+                        row.getString(3),
+                        new Preview(
+                                row.getBytes(4),
+                                row.getInt(2),
+                                Phase.PASSIVE.name().equals(row.getString(1)))));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.github.distributedsupervisor.boot.internal.jdbc.sql.Owner;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Sql.ArrayOf;
 import io.github.distributedsupervisor.boot.internal.jdbc.sql.Tables;
+import io.github.distributedsupervisor.internal.bridge.StoredChild;
 import io.github.distributedsupervisor.internal.records.rows.RowTable;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Row;
 import io.github.distributedsupervisor.internal.records.rows.RowTable.Take;
@@ -27,7 +28,8 @@ import java.util.stream.IntStream;
  *
  * @param batches whether the table can take several rows in one statement
  */
-public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, String node, boolean batches) {
+public record OwnedRowWrites(
+        Statements statements, Tables tables, Owner owner, String node, boolean batches, Compression compression) {
 
     private static final List<String> COLUMNS =
             List.of("child_type", "phase", "removed", "content", "revision", "incarnation", "due_at");
@@ -90,7 +92,7 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
         List<Take> all = rows.stream()
                 .map(row -> new Take(row, new Version(0, row.lowestRevision(), false), RowTable.ANY_TERM))
                 .toList();
-        String sql = updateFrom(BATCH) + COVERS + " AND revision >= old_revision RETURNING place";
+        String sql = updateFrom(BATCH, all) + COVERS + " AND revision >= old_revision RETURNING place";
         List<ReceiptWrites.Row> receipts =
                 ReceiptWrites.rowsOf(rows.stream().map(Row::child).toList());
         List<?> ofReceipts = List.of();
@@ -152,7 +154,9 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
     }
 
     private Sql update(Row row, String condition, Object... values) {
-        return new Sql(updateIn(tables.child()) + condition, valuesOfUpdate(row, values));
+        return new Sql(
+                updateIn(tables.child()) + compression.conditionFor(row.child()) + condition,
+                valuesOfUpdate(row, values));
     }
 
     /** Returns the update of one row, to which further conditions can be appended. */
@@ -239,7 +243,7 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
                 + " a AS (SELECT * FROM " + BATCH + " WHERE (SELECT old_term = " + RowTable.UNLISTED
                 + " OR (listed AND old_term IN (" + RowTable.ANY_TERM + ", term)) FROM f)),"
                 + " l AS (SELECT a.* FROM a, LATERAL (" + asRead + UNLESS_LOCKED + ") c),"
-                + " u AS (" + updateFrom("l") + AS_READ + " RETURNING place),"
+                + " u AS (" + updateFrom("l", takes) + AS_READ + " RETURNING place),"
                 + " i AS (" + insert("new_name, " + each("new_#") + " FROM a WHERE old_revision < 0 ORDER BY new_name")
                 + " RETURNING child_name)"
                 + " SELECT place FROM u UNION ALL SELECT place FROM a WHERE new_name IN (SELECT child_name FROM i)"
@@ -259,9 +263,13 @@ public record OwnedRowWrites(Statements statements, Tables tables, Owner owner, 
                 .toList();
     }
 
-    private String updateFrom(String source) {
-        return "UPDATE " + tables.child() + " SET updated_at = ?, " + ASSIGNED_FROM_BATCH + " FROM " + source
-                + SAME_ROW;
+    private String updateFrom(String source, List<Take> rows) {
+        StoredChild largest = rows.stream()
+                .map(take -> take.row().child())
+                .max(Comparator.comparingInt(child -> child.content().length))
+                .orElseThrow();
+        return "UPDATE " + tables.child() + " SET updated_at = ?, " + ASSIGNED_FROM_BATCH + " FROM " + source + SAME_ROW
+                + compression.conditionFor(largest);
     }
 
     private String insert(String selection) {

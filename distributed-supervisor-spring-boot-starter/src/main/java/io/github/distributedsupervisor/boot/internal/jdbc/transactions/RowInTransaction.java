@@ -86,8 +86,9 @@ public record RowInTransaction(
         boolean together = writes.statements().dialect() == Dialect.POSTGRESQL;
         TurnReceipts receipts = row == null ? null : new TurnReceipts(this, row, newKeys);
         if (row != null && receipts != null) {
+            String compression = writes.compression().conditionFor(row);
             Sql update = new Sql(
-                    text(AS_CONFIRMED, () -> OwnedRowWrites.updateIn(place.child) + AS_CONFIRMED),
+                    text(compression, () -> OwnedRowWrites.updateIn(place.child) + compression + AS_CONFIRMED),
                     writes.valuesOfUpdate(new Row(row, 0), row.incarnation(), row.revision() - 1));
             if (together) {
                 receipts.addWith(update, all, expected);
