@@ -238,8 +238,8 @@ class PostgresLeaseIT {
                 new ChildRows(store).save(StoreContexts.ann(1));
                 Connection connection = turns.begin(ONE);
                 Sql.execute(connection, "SET LOCAL " + setting);
-                ThrowingCallable write = () -> assertThat(
-                                turns.under(ONE).write(connection, "ann", StoreContexts.ann(2), List.of(), null))
+                ThrowingCallable write = () -> assertThat(turns.under(ONE)
+                                .write(connection, "ann", StoreContexts.ann(2), List.of(), List.of(), null))
                         .isTrue();
 
                 assertThatCode(write).doesNotThrowAnyException();
