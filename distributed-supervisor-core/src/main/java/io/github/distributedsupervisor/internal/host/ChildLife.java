@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.records.RestartHistory;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FailureText;
 import io.github.distributedsupervisor.internal.support.LogText;
+import io.github.distributedsupervisor.internal.support.Portions;
 import io.github.distributedsupervisor.internal.support.Time;
 import io.github.distributedsupervisor.internal.support.Timer;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
@@ -62,6 +63,9 @@ final class ChildLife {
     static final Consumer<NodeReply> NO_REPLY = reply -> {};
 
     private static final long SLOW_START_MILLIS = 1_000;
+
+    /** Showing a slow start writes the record twice more, which would slow down the other large children of a busy node. */
+    private static final long SLOW_LARGE_START_MILLIS = 10_000;
 
     final ColdStart coldStart = new ColdStart();
     final Departures departures;
@@ -124,7 +128,9 @@ final class ChildLife {
         if (child.woke(child.process())) {
             String name = child.name; // the timer must not keep the child in memory
             long incarnation = child.wokenIncarnation;
-            control.after(SLOW_START_MILLIS, () -> showIfStarting(name, incarnation));
+            boolean isLarge = child.record().bytes() > Portions.LARGE_BYTES;
+            control.after(
+                    isLarge ? SLOW_LARGE_START_MILLIS : SLOW_START_MILLIS, () -> showIfStarting(name, incarnation));
         }
         CompletableFuture<Optional<StoredSpec>> checked = parts.node().beforeStart(child.record());
         if (checked == null) {

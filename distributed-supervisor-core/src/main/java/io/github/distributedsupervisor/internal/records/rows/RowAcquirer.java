@@ -102,7 +102,7 @@ final class RowAcquirer {
         }
         ChildRecord valid = parts.rules().ofFollower(entry, row);
         if (!ChildRecord.same(entry, valid)) {
-            parts.hints().overrule(entry, valid);
+            parts.overrule(entry, valid);
         }
         return new Found(row, valid);
     }

@@ -8,6 +8,7 @@ import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.Group;
 import io.github.distributedsupervisor.internal.records.LeasePromise;
 import io.github.distributedsupervisor.internal.records.Outcome;
+import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.Registry;
 import io.github.distributedsupervisor.internal.records.SleepingChildren;
 import io.github.distributedsupervisor.internal.support.Time;
@@ -142,6 +143,13 @@ record RowParts(Registry map, Hints hints, Rows rows, RowRules rules, RowNode no
         return context().leases().isAdmitted() || !isStandbyAlone()
                 ? hints.publish(likely, record)
                 : CompletableFuture.completedFuture(Outcome.of(false, null));
+    }
+
+    /** Lets the entry of a child that follows its row give way to the valid record. A large one that sleeps needs no copy for that. */
+    CompletableFuture<Outcome> overrule(ChildRecord entry, ChildRecord valid) {
+        return valid.phase() == Phase.PASSIVE && RowRules.keepsStateInRow(valid) && !needsEntry(valid)
+                ? hints.drop(entry)
+                : hints.overrule(entry, valid);
     }
 
     private boolean isStandbyAlone() {

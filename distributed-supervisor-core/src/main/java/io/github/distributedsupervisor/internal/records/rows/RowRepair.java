@@ -272,7 +272,7 @@ final class RowRepair {
                 if (entry != null && entry.followsRow() && !row.unreadable()) {
                     ChildRecord valid = parts.rules().ofFollower(entry, row);
                     if (!parts.outlivesRow(entry, row) && !ChildRecord.same(entry, valid)) {
-                        changes.add(parts.hints().overrule(entry, valid));
+                        changes.add(parts.overrule(entry, valid));
                     }
                 } else if (entry != null && parts.isAhead(entry, row)) {
                     whole(entry).ifPresent(ahead -> rows.writes.save(ahead, Wait.NOT_AT_ALL));

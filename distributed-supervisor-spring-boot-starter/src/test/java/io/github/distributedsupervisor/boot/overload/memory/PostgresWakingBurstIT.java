@@ -135,7 +135,7 @@ class PostgresWakingBurstIT {
         burst(190, 2, "lines", BOOK_BYTES / Library.LINE_BYTES);
         awaitSleep();
 
-        // on a busy machine, a few start so slowly that their records say so
+        // on a busy machine, a few fall asleep before their calls arrive
         assertThat(sum("rows", LOADS)).isBetween(190L, 190L + 40);
         assertThat(sum("rows", LARGE_UPDATES)).isBetween(2L * 190, 2L * 190 + 40);
         assertThat(copies()).isLessThanOrEqualTo(40);
