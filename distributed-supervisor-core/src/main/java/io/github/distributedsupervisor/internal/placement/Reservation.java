@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.internal.records.RecordLookup;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /** The room for one read of a child that may be large and asleep. Control thread only, except for {@link #reserve}. */
 final class Reservation implements RecordLookup.Room {
@@ -13,11 +14,24 @@ final class Reservation implements RecordLookup.Room {
     private final WakingRoom room;
     private final Executor control;
     private final Set<String> claimed;
+    private final BooleanSupplier comesHere;
+    private final Runnable waits;
     private boolean isClaimed;
     private boolean hasRoom;
 
-    /** @param claimed has the name during the wait and the read, so that other callers do not read the row too */
-    Reservation(String name, WakingRoom room, Executor control, Set<String> claimed) {
+    /**
+     * @param claimed has the name during the wait and the read, so that other callers do not read the row too
+     * @param waits runs if there is no room yet
+     */
+    Reservation(
+            String name,
+            WakingRoom room,
+            Executor control,
+            Set<String> claimed,
+            BooleanSupplier comesHere,
+            Runnable waits) {
+        this.comesHere = comesHere;
+        this.waits = waits;
         this.name = name;
         this.room = room;
         this.control = control;
@@ -33,14 +47,17 @@ final class Reservation implements RecordLookup.Room {
                 result.cancel(false); // another request wakes it, and this one is repeated
                 return;
             }
+            if (!comesHere.getAsBoolean()) {
+                result.complete(false); // its host waits for room before the claim
+                return;
+            }
             room.reserve(name, recordBytes, reserved -> {
                 hasRoom = reserved;
-                if (reserved) {
-                    result.complete(true);
-                } else {
-                    result.cancel(false);
-                }
+                result.complete(reserved); // a child that finds no room here may be pinned to another node
             });
+            if (!result.isDone()) {
+                waits.run();
+            }
         });
         return result;
     }

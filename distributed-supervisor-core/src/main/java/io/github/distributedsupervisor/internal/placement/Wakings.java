@@ -18,6 +18,7 @@ import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,12 +46,15 @@ record Wakings(
      *
      * @param known the spec of the child, if the sender knows the on-demand type; used when this node does not know it. It names the tenant that creates an entity
      */
-    void wake(String name, @Nullable StoredSpec known, Asker asker, Consumer<NodeReply> replyTo) {
+    void wake(String name, @Nullable StoredSpec known, Asker asker, Consumer<NodeReply> caller) {
         if (claimed.contains(name)) {
-            assignments.await(name, replyTo);
+            assignments.await(name, caller);
             return;
         }
-        read(name, replyTo, record -> {
+        CompletableFuture<NodeReply> firstReply = new CompletableFuture<>();
+        var unused = firstReply.thenAcceptAsync(caller, Runnable::run);
+        Consumer<NodeReply> replyTo = firstReply::complete;
+        read(name, asker, replyTo, record -> {
             if (record != null
                     && known != null
                     && record.spec().notes().suspended()
@@ -85,10 +89,18 @@ record Wakings(
         });
     }
 
-    /** Reads a large sleeping child only when it has room here, so that it is read once. A claim of this node keeps that room. */
-    private void read(String name, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
-        Reservation room =
-                new Reservation(name, host.stops().room, context.threads().control(), claimed);
+    /**
+     * Reads a large sleeping child that is likely to come to this node only when it has room, so that it is read once. A claim of this
+     * node keeps that room. Meanwhile, its caller looks for it now and then, because another node may take it.
+     */
+    private void read(String name, Asker asker, Consumer<NodeReply> replyTo, Consumer<@Nullable ChildRecord> then) {
+        Reservation room = new Reservation(
+                name,
+                host.stops().room,
+                context.threads().control(),
+                claimed,
+                () -> context.directory().view().isLikelyHost(name, asker),
+                () -> assignments.await(name, replyTo));
         Consumer<NodeReply> failed = reply -> {
             room.endWait();
             room.giveBack();

@@ -5,6 +5,7 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
+import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.List;
 import java.util.Map;
@@ -281,6 +282,13 @@ public record ClusterView(
                 + (spec.restart() == Restart.TEMPORARY
                         ? "A temporary child does not wait for its node; choose another one"
                         : "Start or undrain that node, or move, update or terminate the child");
+    }
+
+    /** Whether this node gets a child of which only the name is known, unless its spec has a pin. */
+    public boolean isLikelyHost(String name, Asker asker) {
+        StoredSpec spec =
+                new StoredSpec(NamePart.typeOf(name), name, new byte[0], Restart.PERMANENT, Shutdown.infinity());
+        return self.equals(placementOf(spec, asker));
     }
 
     /** The node for a child with this name that this node starts, regardless of its type. */
