@@ -248,12 +248,7 @@ final class InterfacesNode {
                 awaitRuns(1);
             }
             case LINKED_CHILD -> supervisor.entity("desk", id, Desk.class).startAndStopLinked();
-            case ENSURE_ALL ->
-                supervisor.ensureAll(
-                        id + "-",
-                        () -> IntStream.range(0, InterfacesApplication.SEVERAL)
-                                .mapToObj(i -> ChildSpec.of(FeedChild.class).name(id + "-" + i))
-                                .toList());
+            case ENSURE_ALL -> ensureFeeds(id + "-");
             case OVERVIEW -> operations.overview();
             case CHILDREN -> operations.children(ChildQuery.ALL);
             case CHILD -> operations.child(SHELF).orElseThrow();
@@ -263,6 +258,17 @@ final class InterfacesNode {
             case RETRY -> operations.messages().repeat(Long.parseLong(subject));
             case PURGE -> operations.purge(subject);
         }
+    }
+
+    /** Without a tenant, like a scheduled method. */
+    private void ensureFeeds(String prefix) {
+        currentTenant.remove();
+        supervisor.ensureAll(
+                prefix,
+                () -> IntStream.range(0, InterfacesApplication.SEVERAL)
+                        .mapToObj(i -> ChildSpec.of(FeedChild.class).name(prefix + i))
+                        .toList());
+        currentTenant.set(TENANT);
     }
 
     /** Fails unless the status is one of success. */
