@@ -46,15 +46,30 @@ final class RowAcquirer {
 
     /** The valid record of a name whose entry was just read. Corrects the entry. */
     CompletableFuture<@Nullable ChildRecord> confirm(String name, @Nullable ChildRecord entry) {
-        return find(name, entry).thenApplyAsync(Found::valid, Runnable::run);
+        return parts.rows().read(name).thenApplyAsync(row -> validOf(entry, row), Runnable::run);
     }
 
     /** The record of a name that had no entry. See {@link RecordLookup#read(String, RecordLookup.Room)}. */
     CompletableFuture<@Nullable ChildRecord> readWithoutEntry(String name, RecordLookup.Room room) {
-        return parts.rows()
-                .read(name, room)
-                .thenApplyAsync(
-                        row -> row.map(found -> compare(null, found).valid()).orElse(null), Runnable::run);
+        return parts.rows().read(name, room).thenApplyAsync(row -> validOf(null, row), Runnable::run);
+    }
+
+    /** A reader needs only the host from the entry, so it copies no large state into the map. A take does, for its next attempt. */
+    private @Nullable ChildRecord validOf(@Nullable ChildRecord entry, Optional<ChildRecord> found) {
+        ChildRecord row = found.orElse(null);
+        if (row == null) {
+            return withoutRow(entry).valid();
+        }
+        if (row.phase() == Phase.RUNNING && RowRules.keepsStateInRow(row)) {
+            if (entry == null) {
+                parts.publish(null, RowRules.signpost(row));
+                return row;
+            }
+            if (entry.followsRow() && row.continuesRunOf(entry) && entry.revision() < row.revision()) {
+                return row;
+            }
+        }
+        return compare(entry, row).valid();
     }
 
     /** Whether this change concerns an entity with a short lease, so that it needs neither the list of nodes nor the map. */
