@@ -35,7 +35,7 @@ class RoomFailoverTest {
         cluster.awaitSettled();
         cluster.heal();
 
-        cluster.awaitSettled(); // what ran is judged after the test
+        cluster.awaitSettled();
     }
     // testing:end
 }
