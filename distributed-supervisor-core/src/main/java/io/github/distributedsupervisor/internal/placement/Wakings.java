@@ -14,6 +14,7 @@ import io.github.distributedsupervisor.internal.records.Phase;
 import io.github.distributedsupervisor.internal.records.StartIds;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
 import io.github.distributedsupervisor.internal.support.FatalError;
+import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.internal.transport.NodeReply;
 import java.util.Objects;
 import java.util.Set;
@@ -99,7 +100,7 @@ record Wakings(
                 host.stops().room,
                 context.threads().control(),
                 claimed,
-                () -> context.directory().view().isLikelyHost(name, asker),
+                () -> context.directory().view().isLikelyHost(NamePart.typeOf(name), name, asker),
                 () -> assignments.await(name, replyTo));
         Consumer<NodeReply> failed = reply -> {
             room.endWait();

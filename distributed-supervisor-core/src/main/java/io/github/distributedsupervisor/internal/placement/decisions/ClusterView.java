@@ -5,7 +5,6 @@ import io.github.distributedsupervisor.Restart;
 import io.github.distributedsupervisor.Shutdown;
 import io.github.distributedsupervisor.internal.records.ChildRecord;
 import io.github.distributedsupervisor.internal.records.StoredSpec;
-import io.github.distributedsupervisor.internal.support.NamePart;
 import io.github.distributedsupervisor.spi.PlacementStrategy;
 import java.util.List;
 import java.util.Map;
@@ -284,10 +283,9 @@ public record ClusterView(
                         : "Start or undrain that node, or move, update or terminate the child");
     }
 
-    /** Whether this node gets a child of which only the name is known, unless its spec has a pin. */
-    public boolean isLikelyHost(String name, Asker asker) {
-        StoredSpec spec =
-                new StoredSpec(NamePart.typeOf(name), name, new byte[0], Restart.PERMANENT, Shutdown.infinity());
+    /** Whether this node gets a child whose spec is not known yet, unless that has a pin. */
+    public boolean isLikelyHost(String type, String name, Asker asker) {
+        StoredSpec spec = new StoredSpec(type, name, new byte[0], Restart.PERMANENT, Shutdown.infinity());
         return self.equals(placementOf(spec, asker));
     }
 
