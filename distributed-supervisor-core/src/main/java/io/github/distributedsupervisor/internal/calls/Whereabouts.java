@@ -119,8 +119,11 @@ interface Whereabouts {
             return new Found(true, node, null, "", null, null, 0, 0, null);
         }
 
+        /** The name matters only on a node, so each other result stays equal to its constant. */
         Found storedAs(String name) {
-            return new Found(exists, node, refusal, delay, remains, answer, pauseMillis, waitMillis, name);
+            return node == null
+                    ? this
+                    : new Found(exists, node, refusal, delay, remains, answer, pauseMillis, waitMillis, name);
         }
 
         static Found refused(String why) {
