@@ -97,11 +97,17 @@ abstract class AdviceCases {
         script.method = () -> "top secret";
         script.advice = call -> {
             call.proceed();
-            byte[] row = office.database.sql.queryForObject(
-                    "select content from supervised_child where child_name = ?", byte[].class, "desk:" + script.id);
-            assertThat(new String(row, StandardCharsets.ISO_8859_1))
-                    .contains("masked done")
-                    .doesNotContain("top secret");
+            StringBuilder saved = new StringBuilder();
+            for (String table : new String[] {"supervised_child", "supervised_receipt"}) {
+                office.database
+                        .sql
+                        .queryForList(
+                                "select content from " + table + " where child_name = ?",
+                                byte[].class,
+                                "desk:" + script.id)
+                        .forEach(row -> saved.append(new String(row, StandardCharsets.ISO_8859_1)));
+            }
+            assertThat(saved.toString()).contains("masked done").doesNotContain("top secret");
             return "masked";
         };
 
